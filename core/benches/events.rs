@@ -1,6 +1,12 @@
-//! Benchmarks the simulator's event loop on M/M/1 and M/M/16 queues at ρ = 0.8, with tracing off and on. The baseline is a bare loop that does the same work with only `std::collections::BinaryHeap`. Also benchmarks setting and cancelling timers.
+//! Benchmarks the simulator's event loop on M/M/1 and M/M/16 queues at ρ = 0.8, with tracing off
+//! and on. The baseline is a bare loop that does the same work with only
+//! `std::collections::BinaryHeap`. Also benchmarks setting and cancelling timers.
 //!
-//! The bare loop draws the same numbers from the same generators and records the same metrics with the same collectors (response, wait, turnaround and slowdown with percentiles, and the numbers of waiting and running tasks over time). `World` adds clients, the network, the task ledger, policies, placement and failure handling. The trace keeps as many events as a session does. The ratios carry over to other machines, but the absolute times do not.
+//! The bare loop draws the same numbers from the same generators and records the same metrics with
+//! the same collectors (response, wait, turnaround and slowdown with percentiles, and the numbers
+//! of waiting and running tasks over time). `World` adds clients, the network, the task ledger,
+//! policies, placement and failure handling. The trace keeps as many events as a session does. The
+//! ratios carry over to other machines, but the absolute times do not.
 //!
 //! Natively: `cargo bench -p switchyard`. In Chromium: `cargo xtask bench`, which runs both.
 
@@ -35,7 +41,8 @@ workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{
     .expect("the scenario is sound")
 }
 
-/// Simulates a minimal queue with `servers` servers, as the baseline. Returns the 99th percentile of the turnaround time.
+/// Simulates a minimal queue with `servers` servers, as the baseline. Returns the 99th percentile
+/// of the turnaround time.
 fn bare(servers: u64) -> f64 {
     let mean = |secs: f64| Distribution::Exponential {
         mean: Duration::from_secs_f64(secs).expect("a mean is a length of time"),
@@ -102,7 +109,8 @@ fn run_untraced(start: &World) -> f64 {
     world.metrics().all.turnaround.p99
 }
 
-/// Runs a copy of `start` with tracing. `trace` is reused across runs, as in a long session whose trace is full.
+/// Runs a copy of `start` with tracing. `trace` is reused across runs, as in a long session whose
+/// trace is full.
 fn run_traced(start: &World, trace: &mut Trace) -> (f64, usize) {
     let mut world = start.clone();
     trace.truncate(Seq(0));
@@ -112,7 +120,8 @@ fn run_traced(start: &World, trace: &mut Trace) -> (f64, usize) {
 
 const TIMERS: usize = 100_000;
 
-/// Keeps 100,000 timers pending in a `BinaryHeap`. Each step resets one timer, and every other step fires one. Stale entries are skipped when they are popped.
+/// Keeps 100,000 timers pending in a `BinaryHeap`. Each step resets one timer, and every other step
+/// fires one. Stale entries are skipped when they are popped.
 fn bare_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut heap = BinaryHeap::new();

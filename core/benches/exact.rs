@@ -1,6 +1,10 @@
-//! Benchmarks exact placement of 15 items: vector packing, minimum-cost node selection, generalised assignment, and one decision on 15 waiting tasks by each search-based placement policy.
+//! Benchmarks exact placement of 15 items: vector packing, minimum-cost node selection, generalised
+//! assignment, and one decision on 15 waiting tasks by each search-based placement policy.
 //!
-//! Each problem has 60 random instances, in three degrees of tightness. Times are reported for all instances together and for the one that takes the most steps. The benchmark asserts that every search runs to completion. Policy decisions have a search budget, as in a simulation, and only their total time for all 60 is reported.
+//! Each problem has 60 random instances, in three degrees of tightness. Times are reported for all
+//! instances together and for the one that takes the most steps. The benchmark asserts that every
+//! search runs to completion. Policy decisions have a search budget, as in a simulation, and only
+//! their total time for all 60 is reported.
 //!
 //! Natively: `cargo bench -p switchyard --bench exact`. In Chromium: `cargo xtask bench`.
 
@@ -34,7 +38,8 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
     min + rng.below(max - min + 1)
 }
 
-/// Generates a vector packing instance with two resources. An item takes up to 50, 62 or 75 % of a bin.
+/// Generates a vector packing instance with two resources. An item takes up to 50, 62 or 75 % of a
+/// bin.
 fn vectors(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "vectors");
     let capacity = [1_000, 4_096];
@@ -50,7 +55,8 @@ fn vectors(seed: u64) -> Instance {
     })
 }
 
-/// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and some pairs of items that must not share a node.
+/// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and
+/// some pairs of items that must not share a node.
 fn nodes(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "nodes");
     let node = |rng: &mut Rng| {
@@ -67,7 +73,8 @@ fn nodes(seed: u64) -> Instance {
     Box::new(move || steps(&min_cost::search(&nodes, &items, &apart, Budget::SECONDS)))
 }
 
-/// Generates a generalised assignment instance as in Osman (1995), with five agents whose capacities are 80 to 95 % of an even share.
+/// Generates a generalised assignment instance as in Osman (1995), with five agents whose
+/// capacities are 80 to 95 % of an even share.
 fn agents(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "agents");
     let mut table = |min, max| -> Vec<Vec<u64>> {
@@ -109,7 +116,8 @@ const RULES: [&str; 6] = [
     "min_cost",
 ];
 
-/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which are partly occupied.
+/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which
+/// are partly occupied.
 fn decisions(rule: &'static str) -> Vec<Instance> {
     (0..INSTANCES).map(|seed| decision(rule, seed)).collect()
 }

@@ -1,8 +1,14 @@
-//! Benchmarks a session that holds one simulated hour with more than a million events: its memory use, and the time to seek to any point. Fails above 200 MB or 100 ms, the limits that the web page promises.
+//! Benchmarks a session that holds one simulated hour with more than a million events: its memory
+//! use, and the time to seek to any point. Fails above 200 MB or 100 ms, the limits that the web
+//! page promises.
 //!
-//! There are two runs: the `playground` scenario, whose five control nodes constantly exchange heartbeats, and 64 workers that do little but run tasks. Memory is the whole program's at the end, both natively and in the browser. Some of the random seek targets lie just before a checkpoint and so need the longest replay. The limit applies to the slowest seek.
+//! There are two runs: the `playground` scenario, whose five control nodes constantly exchange
+//! heartbeats, and 64 workers that do little but run tasks. Memory is the whole program's at the
+//! end, both natively and in the browser. Some of the random seek targets lie just before a
+//! checkpoint and so need the longest replay. The limit applies to the slowest seek.
 //!
-//! Natively: `cargo bench -p switchyard --bench hour`. In Chromium: `cargo xtask bench`, which runs both.
+//! Natively: `cargo bench -p switchyard --bench hour`. In Chromium: `cargo xtask bench`, which runs
+//! both.
 
 #![allow(missing_docs)]
 
@@ -95,7 +101,8 @@ fn check(measured: &Measured) {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
-    /// Returns the process's CPU time in milliseconds, or 0 if unavailable. Other processes do not affect it.
+    /// Returns the process's CPU time in milliseconds, or 0 if unavailable. Other processes do not
+    /// affect it.
     fn clock() -> f64 {
         let schedstat = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
         schedstat.split(' ').next().and_then(|nanos| nanos.parse::<f64>().ok()).unwrap_or(0.0) / 1e6
@@ -127,7 +134,8 @@ mod browser {
     #[wasm_bindgen_test]
     fn hour_long_session_stays_within_limits() {
         for (name, scenario) in super::scenarios() {
-            // WebAssembly memory never shrinks, so the second run includes what the first one allocated.
+            // WebAssembly memory never shrinks, so the second run includes what the first one
+            // allocated.
             let memory = || core::arch::wasm32::memory_size(0) as f64 / 16.0;
             let measured = super::measure(scenario, js_sys::Date::now, memory);
             console_log!("hour/{}", super::describe(name, &measured));

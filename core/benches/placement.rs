@@ -1,9 +1,16 @@
-//! Benchmarks pod placement: 10,000 pods of ten kinds are placed one by one on 10,000 nodes of four sizes.
+//! Benchmarks pod placement: 10,000 pods of ten kinds are placed one by one on 10,000 nodes of four
+//! sizes.
 //!
-//! The baseline ("plain scan") loops over rows of numbers and does only the arithmetic of the kube-scheduler's default plugins, without labels, taints or inter-pod constraints. The benchmark asserts that `Scheduler` makes the same decisions, both by scanning every node and with its tournament tree. In both modes it stores its last 1,000 decisions so that it can explain them, except in the "forgetful" variants. The ratios carry over to other machines, but the absolute times do not.
+//! The baseline ("plain scan") loops over rows of numbers and does only the arithmetic of the
+//! kube-scheduler's default plugins, without labels, taints or inter-pod constraints. The benchmark
+//! asserts that `Scheduler` makes the same decisions, both by scanning every node and with its
+//! tournament tree. In both modes it stores its last 1,000 decisions so that it can explain them,
+//! except in the "forgetful" variants. The ratios carry over to other machines, but the absolute
+//! times do not.
 //!
 //!
-//! Two more cases: 1,000 pods that select among the same nodes by labels and taints, and 300 pods with zone spreading and anti-affinity on 1,000 nodes, which require a full scan.
+//! Two more cases: 1,000 pods that select among the same nodes by labels and taints, and 300 pods
+//! with zone spreading and anti-affinity on 1,000 nodes, which require a full scan.
 //!
 //! `cargo bench -p switchyard --bench placement`
 
@@ -149,7 +156,8 @@ fn placement(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Builds nodes in three zones, some with fast disks and some with a `PreferNoSchedule` taint, and pods that select among them.
+/// Builds nodes in three zones, some with fast disks and some with a `PreferNoSchedule` taint, and
+/// pods that select among them.
 fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
     let (mut scheduler, _) = scheduler(search, 1_000);
     let zone = |number: u32| ("zone".to_owned(), format!("zone-{number}"));
@@ -189,7 +197,8 @@ fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
     (scheduler, templates)
 }
 
-/// Builds 1,000 nodes in ten zones, and three kinds of pods that spread over the zones with at most one of a kind per node.
+/// Builds 1,000 nodes in ten zones, and three kinds of pods that spread over the zones with at most
+/// one of a kind per node.
 fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
     let mut scheduler = Scheduler::default();
     for id in 0..1_000 {

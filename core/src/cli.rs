@@ -1,4 +1,8 @@
-//! The subcommands and their exit codes: 0 for success, 1 for invalid input or an unmet expectation, 2 for a usage error, 3 for a negative verdict about a cluster, a history or a safety property, and 4 for an undecided verdict. A closed pipe (`| head`) does not change the exit code. `switchyard test` uses the exit codes of Maelstrom, Jepsen's workbench for distributed systems, instead.
+//! The subcommands and their exit codes: 0 for success, 1 for invalid input or an unmet
+//! expectation, 2 for a usage error, 3 for a negative verdict about a cluster, a history or a
+//! safety property, and 4 for an undecided verdict. A closed pipe (`| head`) does not change the
+//! exit code. `switchyard test` uses the exit codes of Maelstrom, Jepsen's workbench for
+//! distributed systems, instead.
 
 mod backlog;
 mod check;
@@ -40,7 +44,8 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// The exit code of a negative verdict. It differs from 1 (invalid input) and 2 (usage error), so that scripts can distinguish them.
+/// The exit code of a negative verdict. It differs from 1 (invalid input) and 2 (usage error), so
+/// that scripts can distinguish them.
 const EXIT_NO: u8 = 3;
 /// The exit code of an undecided verdict.
 const EXIT_UNKNOWN: u8 = 4;
@@ -55,12 +60,14 @@ const EXIT_UNKNOWN: u8 = 4;
 struct Cli {
     #[command(subcommand)]
     command: Command,
-    /// Memory limit on top of what the input needs, such as 500MB or 8GB. The size limits of logs and scenarios grow with it
+    /// Memory limit on top of what the input needs, such as 500MB or 8GB. The size limits of logs
+    /// and scenarios grow with it
     #[arg(long, global = true, value_name = "SIZE", default_value_t = memory::DEFAULT, help_heading = "Limits")]
     max_memory: memory::Size,
 }
 
-// Each variant's doc comment must fit on one line of `switchyard --help`. `help::pages` defines each command's group, examples and exit codes.
+// Each variant's doc comment must fit on one line of `switchyard --help`. `help::pages` defines
+// each command's group, examples and exit codes.
 #[derive(Subcommand)]
 enum Command {
     /// Open the site, or a file in it, in your browser
@@ -128,7 +135,8 @@ enum Command {
     },
     /// Print the man page, or write one for each command into a folder
     Man {
-        /// The folder for the pages, such as /usr/local/share/man/man1 [default: print the main page]
+        /// The folder for the pages, such as /usr/local/share/man/man1 [default: print the main
+        /// page]
         folder: Option<PathBuf>,
     },
 }
@@ -186,7 +194,8 @@ fn execute(command: Command) -> Result<ExitCode> {
     }
 }
 
-/// Exits the process for `--help`, `--version` and usage errors. A usage error of `switchyard test` gets a different exit code, because clap's code 2 means an unknown verdict there.
+/// Exits the process for `--help`, `--version` and usage errors. A usage error of `switchyard test`
+/// gets a different exit code, because clap's code 2 means an unknown verdict there.
 fn exit_with_clap_error(error: &clap::Error) -> ! {
     #[cfg(unix)]
     if error.use_stderr() {
@@ -199,7 +208,8 @@ fn exit_with_clap_error(error: &clap::Error) -> ! {
     error.exit()
 }
 
-/// Exits the process with a usage error of the subcommand `name` that can be detected only after parsing.
+/// Exits the process with a usage error of the subcommand `name` that can be detected only after
+/// parsing.
 fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
     let mut program = command();
     program.build();
@@ -211,7 +221,8 @@ fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
 }
 
 impl Command {
-    /// Returns whether the command's memory use is already determined by `--states`, `--effort` or the size of a database.
+    /// Returns whether the command's memory use is already determined by `--states`, `--effort` or
+    /// the size of a database.
     fn has_separate_memory_bound(&self) -> bool {
         matches!(self, Self::Explore(_) | Self::Check(_) | Self::Show(_) | Self::Merge(_))
     }

@@ -1,8 +1,9 @@
-//! Switchyard simulates a distributed scheduler: clients, a control plane with its ledger, a network and workers.
+//! Switchyard simulates a distributed scheduler: clients, a control plane with its ledger, a
+//! network and workers.
 //!
-//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a browser. This
-//! library uses no browser API, wall clock or file, and no result depends on the threads of a race or a search.
-//! The manual for users is in `static/manual`.
+//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a
+//! browser. This library uses no browser API, wall clock or file, and no result depends on the
+//! threads of a race or a search. The manual for users is in `static/manual`.
 //!
 //! ```
 //! use switchyard::{clock::Time, scenario::Scenario, trace::Fingerprint, world::World};
@@ -21,7 +22,11 @@
 //!
 //! # The map
 //!
-//! This crate contains the command line and a facade that re-exports the library. The library's code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the compiler enforces the layers and an edit is tested by its own crate. Internal imports name the defining crate. Only the facade's paths are stable; an item with `#[doc(hidden)]` is public only because another crate of the workspace uses it.
+//! This crate contains the command line and a facade that re-exports the library. The library's
+//! code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the compiler
+//! enforces the layers and an edit is tested by its own crate. Internal imports name the defining
+//! crate. Only the facade's paths are stable; an item with `#[doc(hidden)]` is public only because
+//! another crate of the workspace uses it.
 //!
 //! ```text
 //! base ─┬─ consensus ─────────────┐                     ┌─ import ── cluster ──┐
@@ -50,7 +55,10 @@
 //! | `script` | `script::install` | the interpreter of the policies in [`script`]: Rhai, bounded and deterministic; depends only on `base` | what a script is for |
 //! | `history`, `diagram`, `explore` | their own | consistency checkers, space-time diagrams, a model checker | the simulator |
 //!
-//! A policy depends only on its family's trait and on plain values, never on the `World`. To add a policy, write one file with an `ENTRY` and the trait's methods, then add its `mod` line and its row in the family's table. The policy menus, `switchyard list`, the scenario parser, the schema and the tests all read that table.
+//! A policy depends only on its family's trait and on plain values, never on the `World`. To add a
+//! policy, write one file with an `ENTRY` and the trait's methods, then add its `mod` line and its
+//! row in the family's table. The policy menus, `switchyard list`, the scenario parser, the schema
+//! and the tests all read that table.
 
 pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{

@@ -1,4 +1,5 @@
-//! Tests that long job logs are streamed, and that memory use is proportional to the number of jobs.
+//! Tests that long job logs are streamed, and that memory use is proportional to the number of
+//! jobs.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait.
@@ -12,7 +13,8 @@ use switchyard::import::{self, Incoming};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// An allocator that tracks the current and peak number of allocated bytes. The counters are global, so tests run one at a time under `TEST_LOCK`.
+/// An allocator that tracks the current and peak number of allocated bytes. The counters are
+/// global, so tests run one at a time under `TEST_LOCK`.
 struct CountingAllocator;
 
 static TEST_LOCK: Mutex<()> = Mutex::new(());
@@ -60,7 +62,8 @@ impl<F: Fn(usize) -> String> Read for GeneratedFile<F> {
     }
 }
 
-/// Imports and runs a generated file of `lines` lines, and returns the peak memory use in bytes per task.
+/// Imports and runs a generated file of `lines` lines, and returns the peak memory use in bytes per
+/// task.
 fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
     let _guard = TEST_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
     let before = CURRENT_BYTES.load(Relaxed);
@@ -76,7 +79,8 @@ fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
     (PEAK_BYTES.load(Relaxed) - before) / lines
 }
 
-/// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory per task.
+/// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory
+/// per task.
 const MILLION: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
 
 #[test]

@@ -1,4 +1,5 @@
-//! Accessibility checks of the playground with axe-core: in both themes and languages, with each panel and dialog open.
+//! Accessibility checks of the playground with axe-core: in both themes and languages, with each
+//! panel and dialog open.
 
 use crate::harness::{Page, sample_evenly, visit};
 use anyhow::{Context, Result, ensure};

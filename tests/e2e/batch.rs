@@ -1,4 +1,5 @@
-//! Tests of the batch view: the stages of jobs, the shares of queues, and a race between batch scheduler settings.
+//! Tests of the batch view: the stages of jobs, the shares of queues, and a race between batch
+//! scheduler settings.
 
 use crate::harness::visit;
 use crate::resilience::{is_accessible, open_at};

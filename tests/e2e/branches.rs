@@ -1,4 +1,5 @@
-//! Tests of the branching timeline: comparing two branches, undo and redo, breakpoints, and jumps to events.
+//! Tests of the branching timeline: comparing two branches, undo and redo, breakpoints, and jumps
+//! to events.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
@@ -41,7 +42,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         });
         let link = end.await?;
 
-        // The page must agree with a native session on the input and on the first event that differs.
+        // The page must agree with a native session on the input and on the first event that
+        // differs.
         page.type_text("m").await?;
         let page_text =
             page.expect_text("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
@@ -72,7 +74,8 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         let at: Option<String> = attribute(page, "parted-line", "at").await?;
         ensure!(at == Some(divergence.at.0.to_string()));
 
-        // Both cluster views are drawn with their connecting lines and show the same time, also after seeking.
+        // Both cluster views are drawn with their connecting lines and show the same time, also
+        // after seeking.
         let stages: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
         let now = link.at.0.to_string();
         ensure!(
@@ -219,7 +222,8 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         page.expect_text("note", &["task T7 finished", "T7"]).await?;
         let link = page.link().await?;
 
-        // The page pauses right after the completion is recorded, in the same state as a native session.
+        // The page pauses right after the completion is recorded, in the same state as a native
+        // session.
         let mut session = Session::new(link.scenario.clone()).map_err(to_anyhow)?;
         session.seek(Time(link.at.0 + 1));
         let done =
@@ -282,7 +286,8 @@ return [...document.querySelectorAll(".future-column")].map((column) => ({
   width: column.querySelector(".yard").getBoundingClientRect().width,
 }));"#;
 
-/// Returns, for each cluster view, whether `w1` is marked as different both visually and in its ARIA label.
+/// Returns, for each cluster view, whether `w1` is marked as different both visually and in its
+/// ARIA label.
 async fn differing(page: &Page) -> Result<Vec<bool>> {
     let script = "
         return [...document.querySelectorAll('[data-testid=worker-w1]')].map((name) => {

@@ -1,4 +1,5 @@
-//! Tests of the scenario builder as a new user would use it: in a few actions and without writing YAML.
+//! Tests of the scenario builder as a new user would use it: in a few actions and without writing
+//! YAML.
 
 use anyhow::{Result, ensure};
 use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};

@@ -1,4 +1,5 @@
-//! Tests of video clips, which are created in the export dialog and then played and decoded by the browser.
+//! Tests of video clips, which are created in the export dialog and then played and decoded by the
+//! browser.
 
 use anyhow::{Result, ensure};
 use serde::Deserialize;

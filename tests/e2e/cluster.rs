@@ -1,4 +1,5 @@
-//! Tests of the Kubernetes cluster view: the built-in example with its four analyses, the user's files, and sharing by link.
+//! Tests of the Kubernetes cluster view: the built-in example with its four analyses, the user's
+//! files, and sharing by link.
 
 use std::fs;
 
@@ -31,7 +32,8 @@ document.querySelector('.page').dispatchEvent(new DragEvent('drop', { bubbles: t
 const SCROLLS_SIDEWAYS: &str =
     "const view = document.querySelector('.kube'); return view.scrollWidth > view.clientWidth";
 
-/// Waits for an answer that contains `expected`, and checks that it is accessible and needs no horizontal scrolling.
+/// Waits for an answer that contains `expected`, and checks that it is accessible and needs no
+/// horizontal scrolling.
 async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
     page.expect_text("cluster-answer", &[expected]).await?;
     ensure!(
@@ -145,7 +147,8 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
         open_file(page, "dump.yaml", format!("{NODES}---\n{pods}").as_bytes()).await?;
         page.click("cluster-simulate").await?;
         page.find("worker-acme-2").await?;
-        // A file without nodes has no cluster to analyse, so its pods are simulated on generated nodes.
+        // A file without nodes has no cluster to analyse, so its pods are simulated on generated
+        // nodes.
         open_file(page, "pods.json", pods.replace("acme-big", "alone").as_bytes()).await?;
         page.find("service-alone").await.map(drop)
     })

@@ -1,4 +1,5 @@
-//! Tests of containers in the playground: opening a file of services, watching them start, and changing them.
+//! Tests of containers in the playground: opening a file of services, watching them start, and
+//! changing them.
 
 use std::fmt::Write as _;
 
@@ -89,7 +90,8 @@ async fn drain_shows_what_blocks_it() -> Result<()> {
     .await
 }
 
-/// Three workloads, of which one is too large for any node and another selects a zone that does not exist.
+/// Three workloads, of which one is too large for any node and another selects a zone that does not
+/// exist.
 const MANIFEST: &str = "
 apiVersion: apps/v1
 kind: Deployment

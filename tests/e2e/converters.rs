@@ -1,4 +1,6 @@
-//! Tests that the embed snippet survives Markdown converters and TinyMCE, the editor of many learning management systems. The real programs are used and are downloaded once; an unavailable one is reported as missing.
+//! Tests that the embed snippet survives Markdown converters and TinyMCE, the editor of many
+//! learning management systems. The real programs are used and are downloaded once; an unavailable
+//! one is reported as missing.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -43,7 +45,8 @@ fn lesson(site: &str) -> Result<String> {
     Ok(format!("# A lesson\n\nSome *words* before.\n\n{}\nSome words after.\n", snippet.markup()))
 }
 
-/// Pipes `text` through `command` and returns the output, or `None` if the program is not installed.
+/// Pipes `text` through `command` and returns the output, or `None` if the program is not
+/// installed.
 fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
     let name = command.get_program().to_string_lossy().into_owned();
     if on_path(&name).is_none() {

@@ -1,4 +1,5 @@
-//! Tests the first experiment that the page suggests: crash a worker, see that no task is lost, and rewind.
+//! Tests the first experiment that the page suggests: crash a worker, see that no task is lost, and
+//! rewind.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -28,7 +29,8 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
             page.event(&format!("{task} is done")).await?;
         }
         page.press(&[Key::Escape]).await?;
-        // An arrow key on the scrubber (pressed below) advances by 12 s, a twentieth of four minutes, so the run must get that far first.
+        // An arrow key on the scrubber (pressed below) advances by 12 s, a twentieth of four
+        // minutes, so the run must get that far first.
         let target_seconds = before.seconds() + 13.0;
         page.wait_for("more time to pass", async || {
             Ok((page.snapshot().await?.seconds() > target_seconds).then_some(()))
@@ -60,7 +62,8 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
     .await
 }
 
-/// Seeks to a time before the scripted faults at which a worker has both running and queued tasks. Returns the fraction of the timeline, the page's state and that worker.
+/// Seeks to a time before the scripted faults at which a worker has both running and queued tasks.
+/// Returns the fraction of the timeline, the page's state and that worker.
 async fn find_busy_worker(page: &Page) -> Result<(f64, PageSnapshot, Worker)> {
     let mut fraction = 0.01;
     page.wait_for("a busy worker", async || {
@@ -75,7 +78,8 @@ async fn find_busy_worker(page: &Page) -> Result<(f64, PageSnapshot, Worker)> {
     .await
 }
 
-/// Crashes `worker` by clicking during playback, at a speed so low that the worker still has the same tasks.
+/// Crashes `worker` by clicking during playback, at a speed so low that the worker still has the
+/// same tasks.
 async fn crash(page: &Page, worker: &str) -> Result<()> {
     page.set_speed("-", "1/1000×").await?;
     page.click(&format!("worker-{worker}")).await?;

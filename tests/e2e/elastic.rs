@@ -1,4 +1,5 @@
-//! Tests of the autoscaler charts, and of the Pareto frontier in a race between autoscaler settings.
+//! Tests of the autoscaler charts, and of the Pareto frontier in a race between autoscaler
+//! settings.
 
 use crate::harness::visit;
 use crate::resilience::{is_accessible, open_at};

@@ -1,4 +1,5 @@
-//! Tests of figures embedded in a page of another origin: the custom element, the iframe, and the fallback when neither can run.
+//! Tests of figures embedded in a page of another origin: the custom element, the iframe, and the
+//! fallback when neither can run.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -37,7 +38,8 @@ impl Drop for Host {
     }
 }
 
-/// Evaluates the method `call` on the page's figure element, and returns `{ value }` or `{ error }`.
+/// Evaluates the method `call` on the page's figure element, and returns `{ value }` or
+/// `{ error }`.
 pub async fn call_figure(page: &Page, call: &str) -> Result<Value> {
     let script = format!(
         "const done = arguments[0];
@@ -228,7 +230,8 @@ async fn a_figure_fits_its_slide_passes_its_keys_on_and_follows_a_dark_switch() 
 #[ignore = "with --all"]
 async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result<()> {
     visit("a_silent_frame", async |page| {
-        // A sandboxed frame without scripts sends no messages, just like one blocked by `X-Frame-Options`. The 20 s timeout is shortened.
+        // A sandboxed frame without scripts sends no messages, just like one blocked by
+        // `X-Frame-Options`. The 20 s timeout is shortened.
         let head = "<script>const wait = setTimeout, make = document.createElement.bind(document);
             setTimeout = (work, ms) => wait(work, Math.min(ms, 300));
             document.createElement = (name) => Object.assign(make(name), name === 'iframe' ? { sandbox: '' } : {})</script>";

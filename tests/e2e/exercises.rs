@@ -1,4 +1,5 @@
-//! Solves the released exercises by mouse and by touch: in a lesson, in a standalone figure, and in the playground. The solutions use no keyboard, and only controls that a user can press.
+//! Solves the released exercises by mouse and by touch: in a lesson, in a standalone figure, and in
+//! the playground. The solutions use no keyboard, and only controls that a user can press.
 
 use std::time::Duration;
 
@@ -9,7 +10,8 @@ use tokio::time::sleep;
 
 use crate::harness::{Page, sample_evenly, visit};
 
-/// One solution per exercise. Each step is a time to seek to (`5s`), a selection (`id=value`) or the test ID of a button.
+/// One solution per exercise. Each step is a time to seek to (`5s`), a selection (`id=value`) or
+/// the test ID of a button.
 const SOLUTIONS: [(&str, &[&str]); 8] = [
     ("queues", &["5s", "task-node=server", "do-pause", "16s", "do-resume"]),
     (
@@ -69,7 +71,8 @@ const FIGURE_PRELUDE: &str =
     const inner = frame ? frame.contentDocument : document;
     const one = (id) => inner.querySelector(`[data-testid=\"${id}\"]`);";
 
-/// Script that scrolls an element into view and returns its window coordinates, or `null` if it cannot be pressed yet.
+/// Script that scrolls an element into view and returns its window coordinates, or `null` if it
+/// cannot be pressed yet.
 const LOCATE_ELEMENT: &str = "
     const element = one(arguments[0]);
     if (!element || element.getAttribute('aria-disabled') === 'true') return null;
@@ -122,7 +125,8 @@ impl Pointer {
 /// Performs one step of a solution.
 async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
     if let Some((id, value)) = step.split_once('=') {
-        // The browser draws the list of a `<select>` natively, so imitate the effect of choosing an option.
+        // The browser draws the list of a `<select>` natively, so imitate the effect of choosing an
+        // option.
         let script = format!(
             "{FIGURE_PRELUDE} const chooser = one(arguments[0]); if (![...chooser?.options ?? []].some((option) => option.value === arguments[1])) return null;
              chooser.value = arguments[1]; chooser.dispatchEvent(new Event('change', {{ bubbles: true }})); return true;"

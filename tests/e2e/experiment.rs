@@ -1,4 +1,5 @@
-//! Tests of the controls around a visualisation: the precomputed run, the knob that compares settings, the side drawer, and the causes of a violation.
+//! Tests of the controls around a visualisation: the precomputed run, the knob that compares
+//! settings, the side drawer, and the causes of a violation.
 
 use crate::harness::visit;
 use crate::resilience::is_accessible;

@@ -1,4 +1,5 @@
-//! Tests of exported figures and data. A saved figure must equal the natively rendered one byte for byte.
+//! Tests of exported figures and data. A saved figure must equal the natively rendered one byte for
+//! byte.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;

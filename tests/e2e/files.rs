@@ -1,4 +1,5 @@
-//! Tests of scenario texts and imported files. Valid ones run as they do natively; invalid ones are rejected with the error's position and do not disturb the current run.
+//! Tests of scenario texts and imported files. Valid ones run as they do natively; invalid ones are
+//! rejected with the error's position and do not disturb the current run.
 
 use std::{fmt::Write as _, fs, path::PathBuf};
 
@@ -12,7 +13,8 @@ use crate::{
     opening::tasks_finish,
 };
 
-/// Number of jobs in the generated log, equal to that of the real log that other tests compare the simulator with.
+/// Number of jobs in the generated log, equal to that of the real log that other tests compare the
+/// simulator with.
 const JOBS: usize = 228;
 
 /// Invalid scenario texts, each with the expected position, path and part of the error message.
@@ -238,7 +240,8 @@ pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
     Ok(())
 }
 
-/// Generates a parallel machine's log in the Standard Workload Format, with jobs of all sizes, many of which must queue.
+/// Generates a parallel machine's log in the Standard Workload Format, with jobs of all sizes, many
+/// of which must queue.
 fn workload() -> String {
     let mut rng = Rng::stream(1, "log");
     let mut log = String::from("; Version: 2.2\n; Computer: Test machine\n; MaxProcs: 64\n");

@@ -1,4 +1,5 @@
-//! Tests that in Firefox the page starts, loads its lazy modules, and simulates exactly as native code does.
+//! Tests that in Firefox the page starts, loads its lazy modules, and simulates exactly as native
+//! code does.
 
 use std::{net::TcpStream, time::Duration};
 

@@ -1,4 +1,5 @@
-//! Tests of keyboard focus: the Gantt chart is one tab stop, and a `<select>` keeps the focus when it is changed by keyboard.
+//! Tests of keyboard focus: the Gantt chart is one tab stop, and a `<select>` keeps the focus when
+//! it is changed by keyboard.
 
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::key::Key;
@@ -40,7 +41,8 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         ensure!(adjacent.node() != next.node(), "{next:?}, {adjacent:?}");
         ensure!(page.snapshot().await? == snapshot, "an arrow on a bar moved the time");
 
-        // Enter seeks to the bar's start and shows its task in the inspector, without moving the focus.
+        // Enter seeks to the bar's start and shows its task in the inspector, without moving the
+        // focus.
         page.press(&[Key::Enter]).await?;
         let after_seek = page.wait_for("the bar's start", async || {
             Ok(Some(page.snapshot().await?).filter(|current| *current != snapshot))
@@ -58,7 +60,8 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
 async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
     visit("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
         page.open("").await?;
-        // Both this scenario and the next in the list have tasks. The policy selectors are only shown when there are tasks.
+        // Both this scenario and the next in the list have tasks. The policy selectors are only
+        // shown when there are tasks.
         page.choose("scenario", "convoy-fcfs").await?;
         page.play(false).await?;
         // The selectors are listed in tab order.

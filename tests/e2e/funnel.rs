@@ -1,4 +1,5 @@
-//! Tests of the placement funnel, which shows how filters and scores narrow down the nodes for a container or task.
+//! Tests of the placement funnel, which shows how filters and scores narrow down the nodes for a
+//! container or task.
 
 use anyhow::{Result, ensure};
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! Tests of task graphs opened from files: the graph shows each task's state, selects tasks, and runs to the end.
+//! Tests of task graphs opened from files: the graph shows each task's state, selects tasks, and
+//! runs to the end.
 
 use std::fmt::Write as _;
 
@@ -41,7 +42,8 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
         open_file(page, "build.dot", BUILD.as_bytes()).await?;
         page.expect_text("inspector", &["build"]).await?;
         page.play(false).await?;
-        // The critical path has 7 s of work. Tasks run one or two at a time, and only `fetch` can run at first.
+        // The critical path has 7 s of work. Tasks run one or two at a time, and only `fetch` can
+        // run at first.
         page.expect_text("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"])
             .await?;
         let expect_states = async |time: &str, expected: [&str; 5]| -> Result<()> {
@@ -86,7 +88,8 @@ async fn seek(page: &Page, time: &str) -> Result<()> {
     page.scrub(seconds * 1e3 / duration_ms).await.map(drop)
 }
 
-/// Generates a WfCommons workflow: one task, `width` tasks that depend on it, and two that depend on all of those.
+/// Generates a WfCommons workflow: one task, `width` tasks that depend on it, and two that depend
+/// on all of those.
 fn workflow(width: usize) -> String {
     let task = |name: &str, parents: &[String]| json!({ "name": name, "id": name, "parents": parents, "children": [] });
     let run = |name: &str, seconds: f64| json!({ "id": name, "runtimeInSeconds": seconds, "coreCount": 1 });

@@ -1,11 +1,13 @@
-//! Tests of the job table, which shows the waiting times of typed or pasted jobs under every queue discipline.
+//! Tests of the job table, which shows the waiting times of typed or pasted jobs under every queue
+//! discipline.
 
 use crate::harness::visit;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use switchyard::link;
 
-/// Script that sends a paste event to the focused element, and returns whether the default action was allowed.
+/// Script that sends a paste event to the focused element, and returns whether the default action
+/// was allowed.
 const PASTE: &str = "
 const data = new DataTransfer();
 data.setData('text/plain', arguments[0]);

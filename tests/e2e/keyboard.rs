@@ -21,7 +21,8 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         page.press(&[Key::Tab]).await?;
         let skip = page.expect_focus("skip").await?;
         ensure!(skip.name.contains("stage"), "{skip:?}");
-        // The skip link leads to the leader, Enter opens its inspector, and Tab moves on to its actions.
+        // The skip link leads to the leader, Enter opens its inspector, and Tab moves on to its
+        // actions.
         page.press(&[Key::Enter]).await?;
         page.expect_focus(&format!("control-{}", first.name)).await?;
         page.press(&[Key::Enter]).await?;

@@ -1,4 +1,5 @@
-//! Tests of the laboratory page: verdicts, user-supplied histories, keyboard use, paging, the seed search and the state explorer, phone layout, and embedding.
+//! Tests of the laboratory page: verdicts, user-supplied histories, keyboard use, paging, the seed
+//! search and the state explorer, phone layout, and embedding.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -30,7 +31,8 @@ async fn open(page: &Page, suffix: &str) -> Result<()> {
     page.find("headline").await.map(drop)
 }
 
-/// Clicks an element directly. [`Page::click`] would look for some of these IDs in the playground's menu.
+/// Clicks an element directly. [`Page::click`] would look for some of these IDs in the playground's
+/// menu.
 async fn click(page: &Page, id: &str) -> Result<()> {
     page.wait_for(&format!("{id} to take a click"), async || {
         Ok(page.find(id).await?.click().await.ok())
@@ -191,7 +193,8 @@ async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexamp
         page.expect_text("hunt-result", &["Cancelled"]).await?;
         let blocked: Vec<f64> = page.evaluate("return blocked", Vec::new()).await?;
         cpu_samples.push(script_ms(page).await?);
-        // Other processes can inflate a script's wall time, so it counts as blocking only if it also used that much CPU time.
+        // Other processes can inflate a script's wall time, so it counts as blocking only if it
+        // also used that much CPU time.
         let is_busy = cpu_samples.windows(2).any(|pair| pair[1] - pair[0] > 50.0);
         ensure!(!is_busy || blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
 

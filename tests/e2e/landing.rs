@@ -1,4 +1,5 @@
-//! Tests of the landing page: it is readable without JavaScript, animated with it, and links to the rest of the site.
+//! Tests of the landing page: it is readable without JavaScript, animated with it, and links to the
+//! rest of the site.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;

@@ -1,4 +1,5 @@
-//! Layout tests in both themes, from a wide screen to a small phone: nothing overflows horizontally, and the playback controls stay visible.
+//! Layout tests in both themes, from a wide screen to a small phone: nothing overflows
+//! horizontally, and the playback controls stay visible.
 
 use anyhow::{Result, ensure};
 use serde_json::json;

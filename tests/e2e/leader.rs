@@ -1,4 +1,5 @@
-//! Tests the control plane from the user's side: the leader is crashed by a click while tasks are running.
+//! Tests the control plane from the user's side: the leader is crashed by a click while tasks are
+//! running.
 
 use crate::harness::{Page, visit};
 use anyhow::{Context, Result, ensure};
@@ -38,7 +39,8 @@ pub async fn control_nodes(page: &Page) -> Result<Vec<ControlNode>> {
     page.evaluate(READ_CONTROL_NODES, Vec::new()).await
 }
 
-/// Waits for a live leader and returns it. If `previous` is given, the leader must be another node in a later term.
+/// Waits for a live leader and returns it. If `previous` is given, the leader must be another node
+/// in a later term.
 pub async fn leader(page: &Page, previous: Option<&ControlNode>) -> Result<ControlNode> {
     page.wait_for("a leader", async || {
         let nodes = control_nodes(page).await?;

@@ -1,10 +1,12 @@
-//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is covered by the pictures' unit tests.
+//! Tests that every scenario's text is legible as rendered by the browser. Overlapping text is
+//! covered by the pictures' unit tests.
 
 use crate::harness::visit;
 use anyhow::{Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
-/// Script that returns the visible texts that are under 11 px after scaling, or that end in an ellipsis within an SVG.
+/// Script that returns the visible texts that are under 11 px after scaling, or that end in an
+/// ellipsis within an SVG.
 const FIND_ILLEGIBLE_TEXT: &str =
     "const texts = document.evaluate('//*[@id=\"playground\"]//text()[normalize-space()]', document, null, 7);
     return Array.from({ length: texts.snapshotLength }, (_, index) => texts.snapshotItem(index)).flatMap((node) => {

@@ -1,4 +1,5 @@
-//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember the reader's guesses.
+//! Tests of the lessons: they fit every screen, pass axe-core's accessibility checks, and remember
+//! the reader's guesses.
 
 use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -25,7 +26,8 @@ async fn open(page: &Page, path: &str) -> Result<()> {
     Ok(page.client.goto(&format!("{}learn/{path}", page.address)).await?)
 }
 
-/// Emulates a colour scheme and a reduced-motion preference. The latter decides whether figures start automatically.
+/// Emulates a colour scheme and a reduced-motion preference. The latter decides whether figures
+/// start automatically.
 async fn set_preferences(page: &Page, theme: &str, motion: &str) -> Result<()> {
     let features = [("prefers-color-scheme", theme), ("prefers-reduced-motion", motion)];
     let features = features.map(|(name, value)| json!({ "name": name, "value": value }));

@@ -1,4 +1,7 @@
-//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An internal link must lead to a file, and its fragment to an element or, in the playground, to a run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the network.
+//! Checks every link of the built site, resolved as if the site were hosted in a subdirectory. An
+//! internal link must lead to a file, and its fragment to an element or, in the playground, to a
+//! run. External links are only parsed and listed in `target/e2e/outside.txt`; no test uses the
+//! network.
 
 mod extract;
 
@@ -37,7 +40,8 @@ impl Site {
         Ok(Self(by_path))
     }
 
-    /// Resolves and checks `link`, found in the file `from`. Returns its URL if it is external, and an error if it is broken.
+    /// Resolves and checks `link`, found in the file `from`. Returns its URL if it is external, and
+    /// an error if it is broken.
     fn follow(&self, from: &str, link: &str, kind: LinkKind) -> Result<Option<Url>> {
         ensure!(!link.starts_with('/'), "it begins at the root of the host");
         let target = Url::parse(BASE)?.join(from)?.join(link)?;

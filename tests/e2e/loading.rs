@@ -1,4 +1,5 @@
-//! Tests of loading the wasm module: what is shown meanwhile, which input is remembered, and what is offered if loading fails.
+//! Tests of loading the wasm module: what is shown meanwhile, which input is remembered, and what
+//! is offered if loading fails.
 
 use std::fs;
 
@@ -13,7 +14,8 @@ use crate::files::open_file;
 use crate::harness::{Page, copy_under, root, visit, visit_at};
 use crate::leader::{control_nodes, leader};
 
-/// Script that stalls the wasm download at 40 % until `release` is called, and counts the downloads in the top window.
+/// Script that stalls the wasm download at 40 % until `release` is called, and counts the downloads
+/// in the top window.
 const STALL_DOWNLOAD: &str = "
     const plain = fetch;
     top.held ??= new Promise((go) => (top.release = go));

@@ -1,10 +1,16 @@
-//! End-to-end tests of the built site in a real browser. `cargo xtask test` builds the site and runs them. To run only these, use `cargo xtask build --debug` and then `cargo test --test e2e`.
+//! End-to-end tests of the built site in a real browser. `cargo xtask test` builds the site and
+//! runs them. To run only these, use `cargo xtask build --debug` and then `cargo test --test e2e`.
 //!
-//! Every test has its own tab and origin. Tests wait for conditions instead of sleeping, and return errors instead of panicking, so that a screenshot of the failure can be saved in `target/e2e/`.
+//! Every test has its own tab and origin. Tests wait for conditions instead of sleeping, and return
+//! errors instead of panicking, so that a screenshot of the failure can be saved in `target/e2e/`.
 //!
-//! Simulated time keeps passing while a test acts, and tests are slow on a busy machine. A test that depends on timing therefore opens a link to a fixed time (`open_at`), uses a scenario without scripted faults (`open_without_faults`), or controls the clock (`virtual_clock`).
+//! Simulated time keeps passing while a test acts, and tests are slow on a busy machine. A test
+//! that depends on timing therefore opens a link to a fixed time (`open_at`), uses a scenario
+//! without scripted faults (`open_without_faults`), or controls the clock (`virtual_clock`).
 //!
-//! Only the main user journeys run by default. `cargo xtask test --all` uses the published build, and adds the tests marked `#[ignore = "with --all"]` and every width, theme and page that is otherwise only sampled.
+//! Only the main user journeys run by default. `cargo xtask test --all` uses the published build,
+//! and adds the tests marked `#[ignore = "with --all"]` and every width, theme and page that is
+//! otherwise only sampled.
 
 mod newcomer;
 mod pictures;

@@ -1,4 +1,5 @@
-//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link in another browser, and the class table verifies the code.
+//! Tests of custom exercises: a teacher creates one by clicking, a student solves it from its link
+//! in another browser, and the class table verifies the code.
 
 use anyhow::{Error, Result, ensure};
 use serde_json::json;

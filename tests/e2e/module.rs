@@ -1,4 +1,5 @@
-//! Tests of the ES module: in a page with a strict Content Security Policy, in Node, and with the TypeScript compiler.
+//! Tests of the ES module: in a page with a strict Content Security Policy, in Node, and with the
+//! TypeScript compiler.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -56,7 +57,8 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
     .await
 }
 
-/// In a page the Rhai interpreter is a separate wasm module, which is fetched when the first script needs it.
+/// In a page the Rhai interpreter is a separate wasm module, which is fetched when the first script
+/// needs it.
 #[tokio::test]
 #[ignore = "with --all"]
 async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
@@ -249,7 +251,8 @@ fn folder() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Copies `files` of the module to a scratch folder and returns it, so that tests do not modify the site.
+/// Copies `files` of the module to a scratch folder and returns it, so that tests do not modify the
+/// site.
 fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
     let copy = scratch()?.join(name);
     fs::create_dir_all(copy.join("examples"))?;
@@ -269,7 +272,8 @@ fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
     Ok(Some(stdout))
 }
 
-/// Kleinrock, Queueing Systems I, section 5.7: the mean wait in an M/M/1 FCFS queue is ρ/(1 − ρ) times the mean service time.
+/// Kleinrock, Queueing Systems I, section 5.7: the mean wait in an M/M/1 FCFS queue is ρ/(1 − ρ)
+/// times the mean service time.
 #[test]
 fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
     let Some(stdout) = node(&folder()?, &["examples/node.mjs"])? else { return Ok(()) };
@@ -290,7 +294,8 @@ fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
     Ok(())
 }
 
-/// Node produces the golden fingerprint whether the module finds its wasm file itself or is passed the bytes.
+/// Node produces the golden fingerprint whether the module finds its wasm file itself or is passed
+/// the bytes.
 #[test]
 #[ignore = "with --all"]
 fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {

@@ -1,4 +1,5 @@
-//! Tests of site-wide navigation: the header, the search, the gallery, and handing a file over to the page that can read it.
+//! Tests of site-wide navigation: the header, the search, the gallery, and handing a file over to
+//! the page that can read it.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -35,7 +36,8 @@ async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()
     found.await.map_err(|error| error.context(format!("{script} gave {last:?}")))
 }
 
-/// Searches for `query` from the header, and waits until the first result links to `first`. The dialog stays open.
+/// Searches for `query` from the header, and waits until the first result links to `first`. The
+/// dialog stays open.
 pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
     if !page.evaluate::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
         wait_for_result(

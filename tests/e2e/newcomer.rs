@@ -1,4 +1,5 @@
-//! Tests a new visitor's first ninety seconds: one headline, one button, an election slow enough to follow, and a summary of the outcome.
+//! Tests a new visitor's first ninety seconds: one headline, one button, an election slow enough to
+//! follow, and a summary of the outcome.
 
 use crate::harness::{Page, sample_evenly, visit};
 use crate::leader::{control_nodes, leader};
@@ -16,7 +17,8 @@ return [...arguments].every((id) => {
   return box && box.top >= 0 && box.bottom <= innerHeight && box.width > 0 && box.right <= innerWidth + 1;
 });";
 
-/// Advances the page's clock until the element `id` contains all of `words`, and returns the elapsed milliseconds.
+/// Advances the page's clock until the element `id` contains all of `words`, and returns the
+/// elapsed milliseconds.
 async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> Result<u32> {
     let mut elapsed_ms = 0;
     loop {

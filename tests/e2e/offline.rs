@@ -1,4 +1,5 @@
-//! Tests that the site works offline after one visit, and that updates are offered but never forced.
+//! Tests that the site works offline after one visit, and that updates are offered but never
+//! forced.
 
 use std::{fs, path::PathBuf, time::Duration};
 
@@ -11,7 +12,8 @@ use xtask::{server::Server, site};
 use crate::harness::{Page, copy_under, root, visit_at};
 
 const BASE: &str = "switchyard/";
-/// Script that returns, for each cached version, its number of files and whether they include those that the tests read.
+/// Script that returns, for each cached version, its number of files and whether they include those
+/// that the tests read.
 const READ_CACHES: &str = "const done = arguments[0]; (async () => {
   const counts = [];
   for (const name of (await caches.keys()).filter((name) => name.startsWith('switchyard '))) {
@@ -45,7 +47,8 @@ impl Host {
         format!("{}{BASE}", self.server.address())
     }
 
-    /// Replaces `from` with `to` in the file `name` and regenerates the service worker, as a new deployment would.
+    /// Replaces `from` with `to` in the file `name` and regenerates the service worker, as a new
+    /// deployment would.
     fn change(&self, name: &str, from: &str, to: &str) -> Result<()> {
         let site = self.folder.join(BASE);
         let text = fs::read_to_string(site.join(name))?;
@@ -55,12 +58,14 @@ impl Host {
     }
 }
 
-/// Returns, for each cached version, its number of files and whether they include those that the tests read.
+/// Returns, for each cached version, its number of files and whether they include those that the
+/// tests read.
 async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
     Ok(serde_json::from_value(page.client.execute_async(READ_CACHES, Vec::new()).await?)?)
 }
 
-/// Requests the whole site, as installing the app does, and waits until exactly one version is cached and has stopped growing. Returns the number of cached files.
+/// Requests the whole site, as installing the app does, and waits until exactly one version is
+/// cached and has stopped growing. Returns the number of cached files.
 async fn cache_whole_site(page: &Page) -> Result<usize> {
     let mut before = 0;
     page.wait_for("the site in the browser", async || {
@@ -258,9 +263,11 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
         page.client.refresh().await?;
         ensure!(title(page).await? == old, "the new page came unasked");
 
-        // The playground offers the update in its language, and resumes at the same point afterwards.
+        // The playground offers the update in its language, and resumes at the same point
+        // afterwards.
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
-        // Navigate directly, because the new version activates as soon as no page of the site is open.
+        // Navigate directly, because the new version activates as soon as no page of the site is
+        // open.
         page.client.goto(&format!("{}play/", page.address)).await?;
         page.wait_for("the program", async || {
             Ok(page.text("time").await?.filter(|time| !time.is_empty()))

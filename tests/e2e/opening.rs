@@ -1,4 +1,5 @@
-//! Tests of opening the site: the page before and after the wasm module loads, its security policy, and hosting under any path.
+//! Tests of opening the site: the page before and after the wasm module loads, its security policy,
+//! and hosting under any path.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
@@ -98,7 +99,8 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
     .await
 }
 
-/// Script that tries to hide a paragraph with a `<style>` element and a `style` attribute, and returns whether either worked.
+/// Script that tries to hide a paragraph with a `<style>` element and a `style` attribute, and
+/// returns whether either worked.
 const STYLE: &str = "
     const [sheet, victim] = [document.createElement('style'), document.createElement('p')];
     sheet.textContent = 'p { display: none }';
@@ -177,7 +179,8 @@ const FRAME: &str = "
     };
     return { top: place('.top'), stage: place('.stage'), lead: place('.lead'), transport: place('.transport') }";
 
-/// Bounding boxes of the top bar, the cluster view (`stage`), the headline (`lead`) and the playback controls (`transport`).
+/// Bounding boxes of the top bar, the cluster view (`stage`), the headline (`lead`) and the
+/// playback controls (`transport`).
 #[derive(Debug, PartialEq, Deserialize)]
 struct Frame {
     top: Rect,

@@ -1,4 +1,5 @@
-//! Tests of the command palette, which finds every command of the help dialog and every navigation target from a few letters.
+//! Tests of the command palette, which finds every command of the help dialog and every navigation
+//! target from a few letters.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -133,7 +134,8 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.expect_text("inspector", &["w3"]).await?;
         ensure!(page.expect_focus("subject").await?.name == "w3");
 
-        // Up wraps from the first entry to the last, and Down wraps back. Escape restores the focus.
+        // Up wraps from the first entry to the last, and Down wraps back. Escape restores the
+        // focus.
         let found = open(page, "events").await?;
         ensure!(found[0].marked && found[0].kind == "panel", "{found:?}");
         page.press(&[Key::Up]).await?;

@@ -1,4 +1,5 @@
-//! Tests of the topic-specific visualisations (pictures) in the playground, in presentation mode and in an embed, and of scenario URLs. A picture's knob is a control that varies one setting.
+//! Tests of the topic-specific visualisations (pictures) in the playground, in presentation mode
+//! and in an embed, and of scenario URLs. A picture's knob is a control that varies one setting.
 
 use crate::harness::{Page, visit};
 use crate::resilience::is_accessible;
@@ -8,7 +9,8 @@ use serde_json::json;
 use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::PictureKind};
 use switchyard_picture::{player::Player, subject::Picture, text::Lang};
 
-/// One scenario per kind of picture, with a time in milliseconds at which its knob makes a difference.
+/// One scenario per kind of picture, with a time in milliseconds at which its knob makes a
+/// difference.
 const CASES: [(&str, u64); 10] = [
     ("round-robin-quantum", 9_000),
     ("two-choices", 20_000),

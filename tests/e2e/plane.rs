@@ -1,4 +1,5 @@
-//! Actions on a replicated control plane, its members and its messages, and how the page shows them.
+//! Actions on a replicated control plane, its members and its messages, and how the page shows
+//! them.
 
 use crate::harness::{Page, visit};
 use anyhow::{Context, Result, ensure};
@@ -54,7 +55,8 @@ async fn lying_disk_violates_safety_and_the_page_pauses_with_an_explanation() ->
         page.expect_text("inspector", &[&name, "currentTerm"]).await?;
         page.event("safety violated: leader completeness").await?;
 
-        // Manually make a follower's disk report false durability, then repair it. Stay paused, because this run lasts only three seconds and a finished run accepts no input.
+        // Manually make a follower's disk report false durability, then repair it. Stay paused,
+        // because this run lasts only three seconds and a finished run accepts no input.
         page.open_at("first-election", Time(1_000_000)).await?;
         let name = follower(page).await?;
         page.click(&format!("control-{name}")).await?;
@@ -105,7 +107,8 @@ async fn control_nodes_can_be_slowed_read_from_removed_and_added() -> Result<()>
     .await
 }
 
-/// Steps until a message of `kind` is in flight, clicks its `action` button, and returns the message's description.
+/// Steps until a message of `kind` is in flight, clicks its `action` button, and returns the
+/// message's description.
 async fn act_on_message(page: &Page, kind: &str, action: &str) -> Result<String> {
     let script = r#"
 const lines = [...document.querySelectorAll("[data-testid=messages] li")];

@@ -1,11 +1,13 @@
-//! Tests of presentation mode: the cluster view fills the screen, and a presentation remote's keys move from question to answer.
+//! Tests of presentation mode: the cluster view fills the screen, and a presentation remote's keys
+//! move from question to answer.
 
 use crate::harness::{Page, visit};
 use crate::leader::{control_nodes, leader};
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
-/// Script that lists the elements that are too small for a lecture hall, outside the window, or covered by a node.
+/// Script that lists the elements that are too small for a lecture hall, outside the window, or
+/// covered by a node.
 const FIND_UNREADABLE: &str = "
 const unit = Math.min(innerWidth / 100, innerHeight * 16 / 900);
 const bad = [];
@@ -48,7 +50,9 @@ async fn readable(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Advances to the next cue and returns its caption. The second click skips the playback up to the cue. Both clicks happen in one JavaScript task, because a second click after arrival would advance to another cue.
+/// Advances to the next cue and returns its caption. The second click skips the playback up to the
+/// cue. Both clicks happen in one JavaScript task, because a second click after arrival would
+/// advance to another cue.
 async fn next_cue(page: &Page) -> Result<String> {
     let twice = "for (const _ of [1, 2]) document.querySelector('[data-testid=cue-on]').click()";
     page.client.execute(twice, vec![]).await?;
@@ -99,7 +103,8 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         page.type_text("x").await?;
         page.expect_text("said", &["Who leads next?"]).await?;
 
-        // The link reopens in presentation mode. The projector theme applies only while that mode is on.
+        // The link reopens in presentation mode. The projector theme applies only while that mode
+        // is on.
         let link = page.wait_for("the address", async || {
             let address = page.client.current_url().await?;
             let link = switchyard::link::decode(address.as_str());

@@ -1,4 +1,5 @@
-//! Pseudo-localisation test. With every UI string 40 % longer, at every window size, no text is cut off without a way to read it, nothing is outside the window, and no buttons overlap.
+//! Pseudo-localisation test. With every UI string 40 % longer, at every window size, no text is cut
+//! off without a way to read it, nothing is outside the window, and no buttons overlap.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -78,5 +79,6 @@ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result
 const IS_DIALOG_OPEN: &str =
     "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
-/// Script that lists the pseudo-localised strings, recognised by their accents, that are not fully visible.
+/// Script that lists the pseudo-localised strings, recognised by their accents, that are not fully
+/// visible.
 const FIND_CLIPPED_TEXT: &str = include_str!("stretched.js");

@@ -1,4 +1,5 @@
-//! Tests of the race view, which runs several settings (lanes) on one clock, and of its background load sweep.
+//! Tests of the race view, which runs several settings (lanes) on one clock, and of its background
+//! load sweep.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -34,7 +35,8 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         })
         .await?;
 
-        // All lanes show the same time, also after rewinding. At 4 s the third lane switches to a short task.
+        // All lanes show the same time, also after rewinding. At 4 s the third lane switches to a
+        // short task.
         page.evaluate::<()>(
             "document.querySelector('[data-testid=parted-2] button').click()",
             Vec::new(),

@@ -1,4 +1,5 @@
-//! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and spares have metrics.
+//! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and
+//! spares have metrics.
 
 use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, sample_evenly, visit};

@@ -136,7 +136,8 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         wait_for_snapshot(page, &shown, &hash).await?;
         ensure!(page.text("offer").await?.is_none(), "what was taken is still offered");
 
-        // Another tab offers to restore this tab's run only after this tab has closed, and only once.
+        // Another tab offers to restore this tab's run only after this tab has closed, and only
+        // once.
         let third = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(third.clone()).await?;
         page.open("").await?;
@@ -180,7 +181,8 @@ async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() 
         })
         .await?;
 
-        // While paused, the URL holds the whole state, so no recovery is offered and autosaving continues.
+        // While paused, the URL holds the whole state, so no recovery is offered and autosaving
+        // continues.
         page.wait_for("it to be kept as the address has it", async || {
             Ok(stored_entries(page)
                 .await?
@@ -286,7 +288,8 @@ async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
 #[ignore = "with --all"]
 async fn exceeded_storage_quota_is_reported() -> Result<()> {
     visit("a_full_browser_says_so", async |page| {
-        // Set the quota before the page first stores its state, because Chromium caches the free space that it finds then.
+        // Set the quota before the page first stores its state, because Chromium caches the free
+        // space that it finds then.
         let origin = page.address.trim_end_matches('/');
         page.chromium(
             "Storage.overrideQuotaForOrigin",
@@ -304,7 +307,8 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
     .await
 }
 
-/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the page's state and fingerprint.
+/// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the
+/// page's state and fingerprint.
 async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(PageSnapshot, String)> {
     page.open_and_pause().await?;
     page.scrub(0.03).await?;
@@ -360,7 +364,8 @@ async fn until_autosaved(page: &Page, shown: &PageSnapshot) -> Result<()> {
     until_autosaved_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
 }
 
-/// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies `is_expected_time`.
+/// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies
+/// `is_expected_time`.
 async fn until_autosaved_at(
     page: &Page,
     is_expected_time: impl Fn(f64) -> bool,

@@ -1,4 +1,5 @@
-//! Tests of SCORM packages, which are built on the teacher's guide page, validated against the SCORM 1.2 schemas, and run with `scorm-again` as the learning management system (LMS).
+//! Tests of SCORM packages, which are built on the teacher's guide page, validated against the
+//! SCORM 1.2 schemas, and run with `scorm-again` as the learning management system (LMS).
 
 mod delivery;
 mod moodle;
@@ -22,15 +23,18 @@ const CUSTOM_EXERCISE: &str =
     "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
     may: [pause, resume], inputs_max: 2, reach: [{when: queue of server >= 5, say: 5 tasks wait}]}";
 
-/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to its exercise.
+/// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to its
+/// exercise.
 const LESSON_PRELUDE: &str = "const lesson = document.querySelector('iframe').contentDocument;
     const figure = lesson.querySelector('.exercise switchyard-figure');";
 
-/// Script prelude that defines `one`, which finds an element of the figure by its test ID. Must follow [`LESSON_PRELUDE`].
+/// Script prelude that defines `one`, which finds an element of the figure by its test ID. Must
+/// follow [`LESSON_PRELUDE`].
 const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
     figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${id}]`);";
 
-/// Saves the package that the form describes, validates and unpacks it, and serves it together with a test LMS.
+/// Saves the package that the form describes, validates and unpacks it, and serves it together with
+/// a test LMS.
 async fn pack_and_serve(page: &Page, tools: &Path, name: &str) -> Result<Server> {
     page.evaluate::<()>(CAPTURE_DOWNLOAD, vec![]).await?;
     page.click("scorm-save").await?;
@@ -128,7 +132,8 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
         predict(page).await?;
         let halfway = wait_for_commit(page, "incomplete", 50).await?;
 
-        // Progress belongs to the LMS record: another student in the same browser starts from scratch, and the first one resumes.
+        // Progress belongs to the LMS record: another student in the same browser starts from
+        // scratch, and the first one resumes.
         launch(page, &course, &json!({})).await?;
         wait_for_commit(page, "incomplete", 0).await?;
         launch(page, &course, &json!({ "suspend_data": halfway["suspend_data"] })).await?;

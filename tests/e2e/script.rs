@@ -1,4 +1,5 @@
-//! Tests of user-written policy scripts: typing, comparing, sharing, correcting and testing them, and stopping an endless loop.
+//! Tests of user-written policy scripts: typing, comparing, sharing, correcting and testing them,
+//! and stopping an endless loop.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -12,7 +13,8 @@ use crate::harness::{Page, visit};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
-/// Waits until the editor contains `source`. The text area is filled only after it has been rendered.
+/// Waits until the editor contains `source`. The text area is filled only after it has been
+/// rendered.
 async fn has_source(page: &Page, source: &str) -> Result<()> {
     page.wait_for(source, async || {
         Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source))

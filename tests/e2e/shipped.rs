@@ -1,4 +1,5 @@
-//! The built site's files suit the oldest supported browsers, and carry the licences of what they contain.
+//! The built site's files suit the oldest supported browsers, and carry the licences of what they
+//! contain.
 
 use std::{collections::BTreeMap, fs};
 
@@ -8,7 +9,8 @@ use xtask::{files::files, licences::THIRD_PARTY, site};
 
 use crate::harness::{root, visit};
 
-/// Returns the selectors of the rules in a style sheet that contain other rules, as the browser parses it.
+/// Returns the selectors of the rules in a style sheet that contain other rules, as the browser
+/// parses it.
 const FIND_NESTING: &str = "const sheet = new CSSStyleSheet(); sheet.replaceSync(arguments[0]);
     const find = ({ selectorText, cssRules = [] }) => selectorText && cssRules.length ? [selectorText] : [...cssRules].flatMap(find);
     return find(sheet)";

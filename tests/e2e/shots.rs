@@ -1,6 +1,8 @@
-//! Takes screenshots of six scenarios, at three widths and in both themes, for manual review. They are saved as `dist/shots/scenario-width-theme.png`.
+//! Takes screenshots of six scenarios, at three widths and in both themes, for manual review. They
+//! are saved as `dist/shots/scenario-width-theme.png`.
 //!
-//! Each scene is opened from a link to a fixed time and set up by clicks. Playback is paused, so the screenshots are reproducible.
+//! Each scene is opened from a link to a fixed time and set up by clicks. Playback is paused, so
+//! the screenshots are reproducible.
 
 use std::{fs, path::Path};
 
@@ -52,7 +54,8 @@ struct Scene {
     name: &'static str,
     link: String,
     steps: &'static [Step],
-    /// Extra steps for a tablet, which close the inspector's drawer if it covers something more informative.
+    /// Extra steps for a tablet, which close the inspector's drawer if it covers something more
+    /// informative.
     tablet: &'static [Step],
     /// Extra steps for a phone, which select the one part of the page that fits.
     phone: &'static [Step],
@@ -215,7 +218,8 @@ script:
     Scenario::parse(&text).map_err(|problem| anyhow!("{problem}"))
 }
 
-/// Returns a link to a time in the default scenario at which one worker is down, the others are busy, and task messages are in flight.
+/// Returns a link to a time in the default scenario at which one worker is down, the others are
+/// busy, and task messages are in flight.
 pub fn eventful_link() -> Result<String> {
     let (key, _) = builtin::SCENARIOS.first().context("there are built-in scenarios")?;
     let scenario = builtin::scenario(key).context("the first has its own key")?;

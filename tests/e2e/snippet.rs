@@ -1,4 +1,5 @@
-//! Tests of the embed dialog: its output runs in another page, degrades gracefully, and works offline.
+//! Tests of the embed dialog: its output runs in another page, degrades gracefully, and works
+//! offline.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -13,7 +14,8 @@ use crate::{
     harness::{Page, scratch, visit, visit_under},
 };
 
-/// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and at `LATER`.
+/// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and
+/// at `LATER`.
 fn run() -> Result<(String, [String; 2])> {
     let scenario =
         switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
@@ -124,7 +126,8 @@ async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
             "return performance.getEntriesByType('resource').filter((entry) => entry.name.includes('/embed/')).length";
         let policy_tag = |policy: &str| format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
 
-        // If the embed script is blocked, the picture is shown, with a control below it that opens the iframe.
+        // If the embed script is blocked, the picture is shown, with a control below it that opens
+        // the iframe.
         let host = Host::serve("degrades", &policy_tag("script-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
         ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");

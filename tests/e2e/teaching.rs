@@ -37,7 +37,8 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
         page.expect_text("homework-status", &["Sheets made: 3"]).await?;
         page.expect_text("homework-preview", &["<i>Student 1</i>", "Answers: ", "(SRTF)"]).await?;
 
-        // The printed pages must equal those that the native library generates from the playground's example.
+        // The printed pages must equal those that the native library generates from the
+        // playground's example.
         let mut options = HomeworkOptions::default();
         options.table = "P1 0 8 3, P2 1 4 1, P3 2 9 4, P4 3 5 2, P5 4 2 5".to_owned();
         options.students = "<i>Student 1</i>\nStudent 2\nStudent 3".to_owned();

@@ -165,7 +165,8 @@ async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
     .await
 }
 
-/// Tabs through the whole page, and checks that every tab stop shows its focus and that the playback controls are among them.
+/// Tabs through the whole page, and checks that every tab stop shows its focus and that the
+/// playback controls are among them.
 async fn check_focus_indicators(page: &Page) -> Result<()> {
     let mut visited = Vec::new();
     for _ in 0..120 {
@@ -190,7 +191,8 @@ struct Focus {
     seen: bool,
 }
 
-/// Script that returns the focused element's name and whether its focus is visible. A hidden file input shows its focus on its label.
+/// Script that returns the focused element's name and whether its focus is visible. A hidden file
+/// input shows its focus on its label.
 const FOCUS: &str = r#"
 const element = document.activeElement;
 if (!element || element === document.body) return null;

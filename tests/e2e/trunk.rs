@@ -1,4 +1,5 @@
-//! Tests that Trunk can build the playground from `static/index.html`, as an alternative to `cargo xtask`.
+//! Tests that Trunk can build the playground from `static/index.html`, as an alternative to
+//! `cargo xtask`.
 
 use std::{env, fs, net::TcpStream, process::Command, time::Duration};
 
@@ -47,7 +48,8 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
     let server = Server::start(&dist, 0)?;
     visit_at("trunk_build", server.address(), async |page| {
         starts(page).await?;
-        // Only Trunk's server fills in the CSP nonce. The unfilled placeholder is an invalid source and allows nothing.
+        // Only Trunk's server fills in the CSP nonce. The unfilled placeholder is an invalid source
+        // and allows nothing.
         let console_errors = page.console_problems().await?;
         ensure!(console_errors.iter().all(|line| line.contains("{{NONCE}}")), "{console_errors:?}");
         Ok(())

@@ -1,4 +1,5 @@
-//! Tests of the linked views: a selection in one view applies to all, and an event's chain of causes leads back to an input.
+//! Tests of the linked views: a selection in one view applies to all, and an event's chain of
+//! causes leads back to an input.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -32,7 +33,8 @@ const looks = (one) => {
 };
 return { all: found.length, marked: found.filter(looks).length };"#;
 
-/// Waits until `container` has elements with `token` in their `data-about` attribute, and either all or none of them look `selected`.
+/// Waits until `container` has elements with `token` in their `data-about` attribute, and either
+/// all or none of them look `selected`.
 async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
     let description =
         format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
@@ -62,7 +64,8 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
 
-        // A waiting task selected in the cluster view is also selected in its queue, the events and the log.
+        // A waiting task selected in the cluster view is also selected in its queue, the events and
+        // the log.
         let tokens = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
         let task = task_token(&tokens)?;
         check_marks(page, ".stage", &task, false).await?;
@@ -101,7 +104,8 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         page.dispatch_click(&format!(".log .cell[data-about='{tokens}']")).await?;
         check_marks(page, ".log", &task_token(&tokens)?, true).await?;
 
-        // A control node is selected in the terms panel and the space-time diagram, and a worker in that diagram and the queues.
+        // A control node is selected in the terms panel and the space-time diagram, and a worker in
+        // that diagram and the queues.
         page.click("control-n2").await?;
         page.click("tab-terms").await?;
         check_marks(page, ".lanes", "control-1", true).await?;

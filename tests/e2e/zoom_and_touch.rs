@@ -91,7 +91,8 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         .await
 }
 
-/// Script that lists anything that overflows the window and any button with clipped text. Horizontally scrolling strips are exempt.
+/// Script that lists anything that overflows the window and any button with clipped text.
+/// Horizontally scrolling strips are exempt.
 const CUT_OFF: &str = r#"
 const found = [];
 const tell = (one) => `${one.dataset.testid ?? one.className} ${one.textContent.trim().slice(0, 30)}`;
@@ -112,7 +113,9 @@ const stage = document.querySelector(".page")?.dataset.pane === "stage" && docum
 if (stage && stage.clientHeight < 130) found.push(`the stage is ${stage.clientHeight} px high`);
 return found;"#;
 
-/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label or card where there is one. Chart marks are exempt, because their size represents data and adjacent lists offer the same items.
+/// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label or card
+/// where there is one. Chart marks are exempt, because their size represents data and adjacent
+/// lists offer the same items.
 const TARGETS: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
@@ -134,11 +137,13 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
     visit("where_motion_is_unwelcome", async |page| {
         // The distance that a message mark moves per frame depends on the size of the cluster view.
         page.simulate_first_visit().await?;
-        // Use a virtual clock, because late frames also increase that distance, and the number of messages in flight varies over time.
+        // Use a virtual clock, because late frames also increase that distance, and the number of
+        // messages in flight varies over time.
         page.virtual_clock(16).await?;
         let (travelling, marks) = steps(page, "no-preference").await?;
         ensure!(marks > 200 && 2 * travelling > marks, "{travelling} small steps of {marks} marks");
-        // Allow a few small steps, because a mark reused for another message on the same route may land near its old position.
+        // Allow a few small steps, because a mark reused for another message on the same route may
+        // land near its old position.
         let (travelling, marks) = steps(page, "reduce").await?;
         ensure!(
             marks > 200 && 50 * travelling < marks,
@@ -149,7 +154,8 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
     .await
 }
 
-/// Returns how often a message mark moved slightly between two frames, and how many marks were observed.
+/// Returns how often a message mark moved slightly between two frames, and how many marks were
+/// observed.
 async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": motion }] });
     page.chromium("Emulation.setEmulatedMedia", features).await?;
@@ -160,7 +166,8 @@ async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     Ok(serde_json::from_value(counted)?)
 }
 
-/// Script that counts small steps, in which a mark keeps its class and moves a few pixels. A mark reused for another message jumps further.
+/// Script that counts small steps, in which a mark keeps its class and moves a few pixels. A mark
+/// reused for another message jumps further.
 const STEPS: &str = r##"
 const done = arguments[arguments.length - 1];
 const last = new Map();

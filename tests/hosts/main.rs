@@ -1,6 +1,8 @@
 //! Determinism across hosts: each test here runs natively and in the browser.
 //!
-//! Equal trace fingerprints show that the core's other tests would give the same results in wasm; `cargo xtask test --all` runs them there. Fingerprints do not cover parsing, which is tested separately because in wasm `usize` has 32 bits, the stack is small, and memory ends at 4 GB.
+//! Equal trace fingerprints show that the core's other tests would give the same results in wasm;
+//! `cargo xtask test --all` runs them there. Fingerprints do not cover parsing, which is tested
+//! separately because in wasm `usize` has 32 bits, the stack is small, and memory ends at 4 GB.
 
 mod limits;
 mod parsing;
@@ -26,7 +28,8 @@ fn random_stream_has_the_same_bits_on_every_host() {
     assert_eq!([rng.bits(), rng.bits()], [0x6906_a3ab_d9ba_c918, 0x3333_aa27_57be_1db7]);
 }
 
-/// Both hosts compare with one file, written natively with `BLESS=1 cargo test -p switchyard-tests --test hosts`.
+/// Both hosts compare with one file, written natively with
+/// `BLESS=1 cargo test -p switchyard-tests --test hosts`.
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_leaves_the_same_trace() {
     let mut actual = String::new();

@@ -20,7 +20,8 @@ fn pick(task, nodes) {
     rated[0][1]
 }";
 
-/// Faulty statements for line 4 of a queue policy's script, which is reached from the task with ID 5 on.
+/// Faulty statements for line 4 of a queue policy's script, which is reached from the task with ID
+/// 5 on.
 const MISTAKES: [&str; 21] = [
     "loop {}",
     "let n = 0; while n >= 0 { n += 1; }",
@@ -50,7 +51,8 @@ fn scripted(role: Role, source: &str) -> Scenario {
     Scenario::parse(SCENARIO).expect("it is sound").scripted(role, Script::new(source))
 }
 
-/// Returns the error of a script. A runtime error is prefixed with the number of the event before which it stopped the run.
+/// Returns the error of a script. A runtime error is prefixed with the number of the event before
+/// which it stopped the run.
 fn error(role: Role, source: &str) -> String {
     let mut session = Session::new(scripted(role, source)).expect("it is sound");
     if let Err(fault) = sliders(role, &Script::new(source)) {

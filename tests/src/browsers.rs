@@ -1,7 +1,9 @@
-//! A pool of browsers: starting one costs more than most tests do. A test borrows one and gets a new tab in it, with nothing
-//! stored for its site and no permissions. The pool grows to as many as are in use at once.
+//! A pool of browsers: starting one costs more than most tests do. A test borrows one and gets a
+//! new tab in it, with nothing stored for its site and no permissions. The pool grows to as many as
+//! are in use at once.
 //!
-//! Tests do not use separate browser contexts, because those are incognito: sites cannot be installed, and storage limits differ.
+//! Tests do not use separate browser contexts, because those are incognito: sites cannot be
+//! installed, and storage limits differ.
 
 use std::{
     sync::{LazyLock, Mutex, Once},
@@ -67,7 +69,8 @@ impl PooledBrowser {
         Ok(Self { client, _driver: driver })
     }
 
-    /// Closes every tab, and with it the emulations and scripts that were set for it, and returns the browser to the pool.
+    /// Closes every tab, and with it the emulations and scripts that were set for it, and returns
+    /// the browser to the pool.
     pub async fn give_back(self) -> Result<()> {
         let used = self.client.windows().await?;
         let blank = self.client.new_window(true).await?.handle;
@@ -81,7 +84,8 @@ impl PooledBrowser {
     }
 }
 
-/// Registers an `atexit` hook that quits the idle browsers. Statics are not dropped, and the test harness has no hook after the last test.
+/// Registers an `atexit` hook that quits the idle browsers. Statics are not dropped, and the test
+/// harness has no hook after the last test.
 #[expect(unsafe_code, reason = "declares a function of the C standard library")]
 fn close_at_exit() {
     unsafe extern "C" {

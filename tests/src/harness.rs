@@ -33,11 +33,13 @@ pub struct Page {
     pub client: Client,
     /// The site's base URL, with a trailing slash.
     pub address: String,
-    /// The browsers that go back to the pool when the test has passed: this one, and those of [`Page::another`].
+    /// The browsers that go back to the pool when the test has passed: this one, and those of
+    /// [`Page::another`].
     borrowed: RefCell<Vec<PooledBrowser>>,
 }
 
-/// Serves the site and runs `test` in a pooled browser. Errors or warnings in the browser's console fail the test. On failure, a screenshot is saved as `target/e2e/<name>.png`.
+/// Serves the site and runs `test` in a pooled browser. Errors or warnings in the browser's console
+/// fail the test. On failure, a screenshot is saved as `target/e2e/<name>.png`.
 pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     visit_under(name, "", test).await
 }
@@ -92,7 +94,8 @@ impl Page {
         Self { client, address, borrowed: RefCell::default() }
     }
 
-    /// Takes a browser from the pool and clears its data for `address`, because an earlier test's server may have used the same port.
+    /// Takes a browser from the pool and clears its data for `address`, because an earlier test's
+    /// server may have used the same port.
     async fn fresh(address: String) -> Result<Self> {
         let browser = PooledBrowser::take().await?;
         let origin = url::Url::parse(&address)?.origin().ascii_serialization();
@@ -111,7 +114,8 @@ impl Page {
         if !is_all() && !IS_BENCH.load(Relaxed) {
             page.add_init_script(include_str!("harness/throttle.js")).await?;
         }
-        // Most tests need the detailed view of the whole cluster and rely on timing, so they start with a returning visitor's settings.
+        // Most tests need the detailed view of the whole cluster and rely on timing, so they start
+        // with a returning visitor's settings.
         page.add_init_script("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
             .await?;
         Ok(page)
@@ -125,13 +129,15 @@ impl Page {
         .await
     }
 
-    /// Simulates a first visit, except that every scenario opens with the view of the whole cluster and its boards.
+    /// Simulates a first visit, except that every scenario opens with the view of the whole cluster
+    /// and its boards.
     pub async fn simulate_first_visit_with_cluster_view(&self) -> Result<()> {
         self.simulate_first_visit().await?;
         self.add_init_script("localStorage['switchyard.cluster'] = 'yes'").await
     }
 
-    /// Runs `script` before the scripts of every page opened from now on. Exceptions, such as from unavailable storage, are ignored.
+    /// Runs `script` before the scripts of every page opened from now on. Exceptions, such as from
+    /// unavailable storage, are ignored.
     pub async fn add_init_script(&self, script: &str) -> Result<()> {
         let source = format!("try {{ {script} }} catch {{}}");
         self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }))
@@ -146,7 +152,8 @@ impl Page {
         Ok(other)
     }
 
-    /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by `step_ms`, up to the time that [`Page::grant_time`] allows.
+    /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by
+    /// `step_ms`, up to the time that [`Page::grant_time`] allows.
     pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
         self.add_init_script(&format!(
             "const STEP = {step_ms};\n{}",
@@ -200,7 +207,8 @@ impl Page {
         }
     }
 
-    /// Waits until the JavaScript expression `condition` is true. The expression may use `one(css)` for `document.querySelector`.
+    /// Waits until the JavaScript expression `condition` is true. The expression may use `one(css)`
+    /// for `document.querySelector`.
     pub async fn wait_for_js(&self, description: &str, condition: &str) -> Result<()> {
         let script =
             format!("const one = (css) => document.querySelector(css); return !!({condition})");
@@ -223,7 +231,8 @@ impl Page {
         Ok(self.client.issue_cmd(VendorCommand { path: "goog/cdp/execute", body }).await?)
     }
 
-    /// Returns the console's errors and warnings since the last call, including those about blocked content.
+    /// Returns the console's errors and warnings since the last call, including those about blocked
+    /// content.
     pub async fn console_problems(&self) -> Result<Vec<String>> {
         let log = self
             .client
@@ -258,7 +267,8 @@ impl WebDriverCompatibleCommand for VendorCommand {
     }
 }
 
-/// Returns `count` evenly spaced items from the first to the last, or all items if the tests run with `--all`.
+/// Returns `count` evenly spaced items from the first to the last, or all items if the tests run
+/// with `--all`.
 pub fn sample_evenly<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     let items = Vec::from_iter(items);
     let last = items.len().saturating_sub(1);
@@ -333,7 +343,8 @@ pub fn scratch() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Copies the site `dist` to the path `base` inside the scratch folder `name`, and returns that folder.
+/// Copies the site `dist` to the path `base` inside the scratch folder `name`, and returns that
+/// folder.
 pub fn copy_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
     let folder = scratch()?.join(name);
     let inner = folder.join(base);

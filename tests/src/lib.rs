@@ -1,4 +1,5 @@
-//! Code shared by the tests and the programs `soak` and `paint`: runs under random faults, and browser automation.
+//! Code shared by the tests and the programs `soak` and `paint`: runs under random faults, and
+//! browser automation.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -1,4 +1,5 @@
-//! Helpers that use the web page as a user does: they read what it displays, and send real clicks and key presses.
+//! Helpers that use the web page as a user does: they read what it displays, and send real clicks
+//! and key presses.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -134,7 +135,8 @@ impl Page {
         self.evaluate(script, vec![json!(selector), json!(name)]).await
     }
 
-    /// Dispatches a click event on the first element that matches `selector`, even if it is out of view.
+    /// Dispatches a click event on the first element that matches `selector`, even if it is out of
+    /// view.
     pub async fn dispatch_click(&self, selector: &str) -> Result<()> {
         let script = "
             const found = document.querySelector(arguments[0]);
@@ -152,7 +154,8 @@ impl Page {
             .goto(&format!("{}{path}", self.address))
             .await
             .with_context(|| path.to_owned())?;
-        // On a busy machine the driver can return before the new page is parsed. The script may fail during a redirect.
+        // On a busy machine the driver can return before the new page is parsed. The script may
+        // fail during a redirect.
         let script = "return location.href !== 'about:blank' && document.readyState !== 'loading'";
         self.wait_for(path, async || {
             Ok(self.evaluate(script, Vec::new()).await.unwrap_or(false).then_some(()))
@@ -160,7 +163,8 @@ impl Page {
         .await
     }
 
-    /// Loads the playground with the URL `fragment`, which may be empty, and waits until it has started.
+    /// Loads the playground with the URL `fragment`, which may be empty, and waits until it has
+    /// started.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
         self.wait_for("the program", async || {
@@ -176,7 +180,8 @@ impl Page {
         self.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await
     }
 
-    /// Opens the default scenario after its first election and without its scripted faults, which would disturb a slow test. Playback is started by keyboard, so nothing has been clicked.
+    /// Opens the default scenario after its first election and without its scripted faults, which
+    /// would disturb a slow test. Playback is started by keyboard, so nothing has been clicked.
     pub async fn open_without_faults(&self) -> Result<()> {
         let mut scenario = builtin::scenario("playground").context("it is built in")?;
         scenario.script.truncate(1);
@@ -241,7 +246,8 @@ impl Page {
         self.wait_for(id, found).await
     }
 
-    /// Clicks the centre of the element with the test id `id`, opening the menu first if necessary. Retries if a redraw makes the click fail.
+    /// Clicks the centre of the element with the test id `id`, opening the menu first if necessary.
+    /// Retries if a redraw makes the click fail.
     pub async fn click(&self, id: &str) -> Result<()> {
         if IN_MENU.contains(&id) && self.text(id).await?.is_none() {
             self.wait_for("the menu to open", async || {
@@ -315,7 +321,8 @@ impl Page {
         Ok(Some(focus))
     }
 
-    /// Waits until the element with the test id or id `id` has the focus, and checks that it has a focus ring and an accessible name.
+    /// Waits until the element with the test id or id `id` has the focus, and checks that it has a
+    /// focus ring and an accessible name.
     pub async fn expect_focus(&self, id: &str) -> Result<Focus> {
         let description = format!("the focus on {id}");
         let matching_focus = async || Ok(self.focus().await?.filter(|focus| focus.id == id));
@@ -347,7 +354,8 @@ impl Page {
         .await
     }
 
-    /// Clicks the timeline at the fraction `share` of its width, and waits until the page shows that time.
+    /// Clicks the timeline at the fraction `share` of its width, and waits until the page shows
+    /// that time.
     pub async fn scrub(&self, share: f64) -> Result<PageSnapshot> {
         let scrubber = self.find("scrubber").await?;
         let (left, _, width, _) = scrubber.rectangle().await?;

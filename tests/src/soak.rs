@@ -1,8 +1,9 @@
 //! Soak tests: many runs under random faults, with invariants for each and coverage goals for all.
 //!
-//! A seed gives three runs. In `load` the scheduler works through faults and has to finish every task after them. In `storm`
-//! faults come every few milliseconds, and only safety counts. In `liveness` the parameters, delays and load are drawn over wide
-//! ranges, and every replica and worker has to recover.
+//! A seed gives three runs. In `load` the scheduler works through faults and has to finish every
+//! task after them. In `storm` faults come every few milliseconds, and only safety counts. In
+//! `liveness` the parameters, delays and load are drawn over wide ranges, and every replica and
+//! worker has to recover.
 
 pub mod laws;
 pub mod liveness;
@@ -59,7 +60,8 @@ impl Outcome {
 pub struct Report {
     /// A description of each seed that failed a check or left tasks unfinished.
     pub failures: Vec<String>,
-    /// The number of seeds that reached each coverage goal. A goal with no seeds means that the runs were too easy.
+    /// The number of seeds that reached each coverage goal. A goal with no seeds means that the
+    /// runs were too easy.
     pub coverage: BTreeMap<&'static str, u64>,
 }
 
@@ -76,14 +78,16 @@ impl Trial {
         Consensus::TABLE[1..].iter().map(|entry| Self { protocol: entry.key, mistake: None })
     }
 
-    /// Returns a trial for each deliberate bug of this protocol, except `early_change`. Storms change membership by joint consensus, where that bug is harmless.
+    /// Returns a trial for each deliberate bug of this protocol, except `early_change`. Storms
+    /// change membership by joint consensus, where that bug is harmless.
     pub fn mistakes(self) -> impl Iterator<Item = Self> {
         let rules = profile(self.protocol).into_iter().flat_map(|profile| profile.mistakes);
         let rules = rules.filter(|rule| rule.key != "early_change");
         rules.map(move |rule| Self { mistake: Some((rule.key, rule.breaks)), ..self })
     }
 
-    /// Returns the control plane's configuration as YAML, with those of `params` that the protocol supports.
+    /// Returns the control plane's configuration as YAML, with those of `params` that the protocol
+    /// supports.
     fn control(self, params: &[(&str, &str)]) -> String {
         let supported =
             ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
@@ -122,7 +126,8 @@ impl Trial {
         }
     }
 
-    /// Runs `seeds` on all cores, calling `on_seed_done` after each. A panic counts as no tasks completed.
+    /// Runs `seeds` on all cores, calling `on_seed_done` after each. A panic counts as no tasks
+    /// completed.
     pub fn run_all(self, seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
         let run =
             |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
@@ -155,7 +160,8 @@ impl Trial {
         report
     }
 
-    /// Returns the first invariant that `scenario` violates and the time, if the deliberate bug is known to violate it.
+    /// Returns the first invariant that `scenario` violates and the time, if the deliberate bug is
+    /// known to violate it.
     pub fn expected_violation(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
         let mut world = world(scenario);
         while world.violation().is_none() && world.step(&mut ()) {}
@@ -169,7 +175,8 @@ impl Trial {
             .find_map(|seed| Some((seed, self.expected_violation(&storm::scenario(self, seed))?.0)))
     }
 
-    /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate bug.
+    /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate
+    /// bug.
     pub fn shrink(self, seed: u64) -> Scenario {
         let mut scenario = storm::scenario(self, seed);
         loop {
@@ -220,7 +227,8 @@ fn each_seed<T: Send>(
     })
 }
 
-/// Runs `seeds`, each of which returns the coverage goals it reached or an error. Each of `goals` must be reached by some seed.
+/// Runs `seeds`, each of which returns the coverage goals it reached or an error. Each of `goals`
+/// must be reached by some seed.
 fn report(
     seeds: Range<u64>,
     goals: &[&'static str],

@@ -1,4 +1,5 @@
-//! Tests of the web page's colours, read from its style sheet: the colours of consensus terms and of task classes stay distinct under colour blindness, and text is legible.
+//! Tests of the web page's colours, read from its style sheet: the colours of consensus terms and
+//! of task classes stay distinct under colour blindness, and text is legible.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +10,13 @@ use palette::{
 
 const TOKENS: &str = include_str!("../../static/styles/tokens.css");
 
-/// The minimum CIEDE2000 difference between two colours with different meanings. A difference of about 2 is just visible side by side.
+/// The minimum CIEDE2000 difference between two colours with different meanings. A difference of
+/// about 2 is just visible side by side.
 const MIN_DIFFERENCE: f32 = 9.0;
 
-/// Matrices that simulate each kind of colour vision in linear RGB: G. M. Machado, M. M. Oliveira, L. A. F. Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency", IEEE TVCG 15(6), 2009, table 1, severity 1.0.
+/// Matrices that simulate each kind of colour vision in linear RGB: G. M. Machado, M. M. Oliveira,
+/// L. A. F. Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency",
+/// IEEE TVCG 15(6), 2009, table 1, severity 1.0.
 const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
     ("full colour vision", [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]]),
     (
@@ -54,7 +58,8 @@ fn block(selector: &str) -> Theme {
     tokens.collect()
 }
 
-/// Returns each theme with all its tokens. A token that a theme does not set has its value from the light theme.
+/// Returns each theme with all its tokens. A token that a theme does not set has its value from the
+/// light theme.
 fn themes() -> Vec<(&'static str, Theme)> {
     let light = block(":root");
     let with_overrides = |selector| light.clone().into_iter().chain(block(selector)).collect();

@@ -1,6 +1,9 @@
-//! Tests that every field of the scenario schema changes a run, in every context that accepts it without a note (a warning that the field has no effect). Also tests that such notes are true.
+//! Tests that every field of the scenario schema changes a run, in every context that accepts it
+//! without a note (a warning that the field has no effect). Also tests that such notes are true.
 //!
-//! `fields` walks the schema, so a new field or policy parameter is tested without a change here. The test reports a field that has no effect in any situation of `situations.yaml`. `EFFECT=PREFIX` tests only the fields whose paths start with `PREFIX`.
+//! `fields` walks the schema, so a new field or policy parameter is tested without a change here.
+//! The test reports a field that has no effect in any situation of `situations.yaml`.
+//! `EFFECT=PREFIX` tests only the fields whose paths start with `PREFIX`.
 
 mod fields;
 mod outcome;
@@ -66,7 +69,8 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         if note.is_some() && finding == Finding::Noted {
             continue;
         }
-        // The first value may have an effect of its own, unless it has a note too or is no value at all.
+        // The first value may have an effect of its own, unless it has a note too or is no value at
+        // all.
         let is_baseline_inert = baseline_note.is_some() || field.is_unset_in(base);
         finding =
             finding.max(match (outcome(&scenario).map(|outcome| outcome != *expected), note) {

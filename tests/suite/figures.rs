@@ -1,6 +1,10 @@
-//! Golden tests of static SVG figures: every kind of figure is drawn natively for six runs and compared with a visually checked file. The browser draws the same bytes: the end-to-end tests compare the page's exports with these files.
+//! Golden tests of static SVG figures: every kind of figure is drawn natively for six runs and
+//! compared with a visually checked file. The browser draws the same bytes: the end-to-end tests
+//! compare the page's exports with these files.
 //!
-//! A change shows as a difference between files that any browser opens. `BLESS=1 cargo test -p switchyard-tests --test suite figures::` rewrites the files, which must then be checked visually.
+//! A change shows as a difference between files that any browser opens.
+//! `BLESS=1 cargo test -p switchyard-tests --test suite figures::` rewrites the files, which must
+//! then be checked visually.
 
 use roxmltree::{Document, Node};
 use std::fs;
@@ -145,7 +149,8 @@ fn text_lies_within_the_figure() {
     }
 }
 
-/// Draws a scenario's picture with its caption and description, before and after user inputs, and for a sample of the values of its adjustable parameter (`knob`).
+/// Draws a scenario's picture with its caption and description, before and after user inputs, and
+/// for a sample of the values of its adjustable parameter (`knob`).
 fn try_picture(scenario: Scenario) {
     const INPUTS: [&str; 8] = [
         "add_node: {cpu: 3}",

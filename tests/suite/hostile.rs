@@ -1,6 +1,9 @@
-//! Fuzz tests of untrusted input: links, attributes, messages and scenarios, either random or mutated from valid ones. Each must give a readable error message or a consistent state, and must never cause a panic or inject markup.
+//! Fuzz tests of untrusted input: links, attributes, messages and scenarios, either random or
+//! mutated from valid ones. Each must give a readable error message or a consistent state, and must
+//! never cause a panic or inject markup.
 //!
-//! Each run is simulated only briefly. The limits on long runs are tested where they are implemented.
+//! Each run is simulated only briefly. The limits on long runs are tested where they are
+//! implemented.
 
 mod mutations;
 mod markup;
@@ -33,7 +36,8 @@ enum Outcome {
     Refused,
 }
 
-/// Runs `cases` generated cases under `--all`, and otherwise half as many. Both outcomes must be common, or the test would prove nothing.
+/// Runs `cases` generated cases under `--all`, and otherwise half as many. Both outcomes must be
+/// common, or the test would prove nothing.
 fn run_cases<S: Strategy>(
     cases: u32,
     strategy: &S,
@@ -109,7 +113,8 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     ]
 });
 
-/// Generates URL fragments: arbitrary strings, strings shaped like links, valid links with mutated characters, and correctly encoded links with mutated content.
+/// Generates URL fragments: arbitrary strings, strings shaped like links, valid links with mutated
+/// characters, and correctly encoded links with mutated content.
 fn fragment() -> impl Strategy<Value = String> {
     let contents: Vec<_> = LINKS.iter().map(|link| unpack(link)).collect();
     prop_oneof![

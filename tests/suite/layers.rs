@@ -1,6 +1,10 @@
-//! Tests, by scanning the sources, that the modules of the web page and of `switchyard-picture` have no dependency cycles.
+//! Tests, by scanning the sources, that the modules of the web page and of `switchyard-picture`
+//! have no dependency cycles.
 //!
-//! At a crate's root, a module may use only those that `lib.rs` declares before it. In every folder below, siblings must not form a cycle. The file of a module listed as a layer counts as a sibling of its submodules. Any other module may share its items with its submodules, as a component does with the files that continue its `impl`. Comments and unit tests do not count.
+//! At a crate's root, a module may use only those that `lib.rs` declares before it. In every folder
+//! below, siblings must not form a cycle. The file of a module listed as a layer counts as a
+//! sibling of its submodules. Any other module may share its items with its submodules, as a
+//! component does with the files that continue its `impl`. Comments and unit tests do not count.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -120,7 +124,8 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     violations
 }
 
-/// Returns the module that defines the item that `path` names in the module `from`, following re-exports. Returns `None` for items of other crates.
+/// Returns the module that defines the item that `path` names in the module `from`, following
+/// re-exports. Returns `None` for items of other crates.
 fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&'a Module> {
     let mut module = from.to_vec();
     for (index, &name) in path.iter().enumerate() {
@@ -172,7 +177,8 @@ fn paths(code: &str) -> Vec<Vec<&str>> {
     found
 }
 
-/// Splits `code` into words, `::` and single punctuation characters, skipping comments and unit tests.
+/// Splits `code` into words, `::` and single punctuation characters, skipping comments and unit
+/// tests.
 fn tokens(code: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     for line in code.split("#[cfg(test)]\nmod tests").take(1).flat_map(str::lines) {

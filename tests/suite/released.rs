@@ -1,4 +1,5 @@
-//! Checks that the Rust API of the latest release, which includes that of all earlier ones, still exists. The test passes if it compiles.
+//! Checks that the Rust API of the latest release, which includes that of all earlier ones, still
+//! exists. The test passes if it compiles.
 
 #[path = "../released/4/api.rs"]
 mod api;

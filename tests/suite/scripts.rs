@@ -1,4 +1,5 @@
-//! Compares the example scripts with the built-in policies of the same name, on the built-in scenarios.
+//! Compares the example scripts with the built-in policies of the same name, on the built-in
+//! scenarios.
 
 use serde_json::Value;
 use switchyard::builtin::SCENARIOS;
@@ -9,7 +10,8 @@ use switchyard::trace::{Candidate, Event, Sink};
 use switchyard::world::World;
 use switchyard_support::scope;
 
-/// A sink that collects every event. It overwrites the `why` field, which names the policy, with the event's time.
+/// A sink that collects every event. It overwrites the `why` field, which names the policy, with
+/// the event's time.
 #[derive(Default)]
 struct Events(Vec<Value>);
 
@@ -31,7 +33,8 @@ fn events(scenario: &Scenario) -> Vec<Value> {
     events.0
 }
 
-/// Asserts that the scripted and built-in `policies` emit the same events on every suitable scenario, and returns the number of those scenarios.
+/// Asserts that the scripted and built-in `policies` emit the same events on every suitable
+/// scenario, and returns the number of those scenarios.
 fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> bool) -> usize {
     switchyard_script::install();
     let scenarios =
@@ -67,7 +70,8 @@ fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
     fn has_one_queue(scenario: &Scenario) -> bool {
         scenario.policies.binding == Binding::Late || scenario.names().workers.len() == 1
     }
-    // Exclude placement rules that consider several tasks at once: they see tasks that round robin queued at the same instant in arrival order, not in round-robin order.
+    // Exclude placement rules that consider several tasks at once: they see tasks that round robin
+    // queued at the same instant in arrival order, not in round-robin order.
     let takes_the_head = |scenario: &Scenario| {
         has_one_queue(scenario) && scenario.policies.place.build().window() == 1
     };

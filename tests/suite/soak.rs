@@ -1,4 +1,5 @@
-//! Soak tests of the whole system under random faults: 500 seeds per protocol by default, 2,000 under `--all`, and any number with `cargo xtask soak --seeds N`.
+//! Soak tests of the whole system under random faults: 500 seeds per protocol by default, 2,000
+//! under `--all`, and any number with `cargo xtask soak --seeds N`.
 
 use switchyard::clock::Duration;
 use switchyard::scenario::{Input, Step};
@@ -57,7 +58,8 @@ fn liveness_checks_detect_an_unexpected_fault() {
     }
 }
 
-/// In these seeds a commit takes longer than the gateway's timeout, sessions are scarce, and a deposed leader still answers.
+/// In these seeds a commit takes longer than the gateway's timeout, sessions are scarce, and a
+/// deposed leader still answers.
 #[test]
 fn the_gateway_returns_to_a_slow_leader() {
     for (protocol, seed) in [("paxos", 1_417), ("paxos", 5_195), ("paxos", 13_274), ("vr", 13_673)]
@@ -100,7 +102,10 @@ fn random_feature_combinations_have_consistent_metrics() {
     assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
 }
 
-/// Regression seeds, in order: requests refused by a terminating container across a healed partition; a failure in flight to the client of a dead service; lottery scheduling in a replica whose first request follows a change of load balancer; a replica and a plain worker whose tasks end at the same time.
+/// Regression seeds, in order: requests refused by a terminating container across a healed
+/// partition; a failure in flight to the client of a dead service; lottery scheduling in a replica
+/// whose first request follows a change of load balancer; a replica and a plain worker whose tasks
+/// end at the same time.
 #[test]
 fn regression_seeds_have_consistent_metrics() {
     for seed in [974, 3_005, 19_469, 759] {
@@ -108,7 +113,9 @@ fn regression_seeds_have_consistent_metrics() {
     }
 }
 
-/// Regression seeds, in order: a container that overtakes an order to a worker; a failure detector under a lease that is lapsed most of the time; a placement rule that gives a preempted task its capacity back; SWIM members that have declared each other down.
+/// Regression seeds, in order: a container that overtakes an order to a worker; a failure detector
+/// under a lease that is lapsed most of the time; a placement rule that gives a preempted task its
+/// capacity back; SWIM members that have declared each other down.
 #[test]
 fn regression_seeds_finish() {
     for seed in [7_238, 692, 15_904, 15_159] {
@@ -135,7 +142,9 @@ fn random_faults_expose_every_protocol_bug_that_violates_an_invariant() {
     }
 }
 
-/// In these seeds each message carries one log entry and messages are reordered, so most are rejected but some are not. A leader that trusted every such reply used to resend its log for each one.
+/// In these seeds each message carries one log entry and messages are reordered, so most are
+/// rejected but some are not. A leader that trusted every such reply used to resend its log for
+/// each one.
 #[test]
 fn messages_that_overtake_each_other_do_not_multiply() {
     for seed in [14_913, 16_315, 55_664] {
@@ -143,7 +152,8 @@ fn messages_that_overtake_each_other_do_not_multiply() {
     }
 }
 
-/// Attempt numbers keep abandoned attempts from counting. A soak test that found no violation without them would prove nothing.
+/// Attempt numbers keep abandoned attempts from counting. A soak test that found no violation
+/// without them would prove nothing.
 #[test]
 fn disabling_fencing_violates_an_invariant() {
     for trial in Trial::all() {

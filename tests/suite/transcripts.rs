@@ -1,6 +1,9 @@
-//! Golden transcripts: each scenario file has a `.trace` file next to it that lists all its events, one per line.
+//! Golden transcripts: each scenario file has a `.trace` file next to it that lists all its events,
+//! one per line.
 //!
-//! A change of behaviour shows as a readable diff. `BLESS=1 cargo test -p switchyard-tests --test suite transcripts::` rewrites the files, and `git diff` must then be reviewed.
+//! A change of behaviour shows as a readable diff.
+//! `BLESS=1 cargo test -p switchyard-tests --test suite transcripts::` rewrites the files, and
+//! `git diff` must then be reviewed.
 
 use serde_json::Value;
 use std::fmt::Write as _;
@@ -43,7 +46,8 @@ impl Sink for Transcript {
     }
 }
 
-/// Appends the fields of a JSON object, except its `event` tag, as `name=value`. Nested names are joined by dots.
+/// Appends the fields of a JSON object, except its `event` tag, as `name=value`. Nested names are
+/// joined by dots.
 fn append_fields(line: &mut String, prefix: &str, value: &Value) {
     let Value::Object(fields) = value else { return };
     for (name, value) in fields.iter().filter(|(name, value)| *name != "event" && !value.is_null())

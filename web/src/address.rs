@@ -1,4 +1,5 @@
-//! Access to the address bar. The URL fragment encodes the run, so that a copied link opens it at the same simulated time.
+//! Access to the address bar. The URL fragment encodes the run, so that a copied link opens it at
+//! the same simulated time.
 
 use crate::browser;
 use js_sys::Object;
@@ -10,7 +11,8 @@ use web_sys::{Location, Url, UrlSearchParams};
 
 /// Browser storage key for the student ID that the user typed.
 const STUDENT_ID_KEY: &str = "student";
-/// Maximum size of a solution that is read from the URL. The limit equals the longest script that the interpreter accepts.
+/// Maximum size of a solution that is read from the URL. The limit equals the longest script that
+/// the interpreter accepts.
 const MAX_SOLUTION_BYTES: usize = 20_000;
 
 /// Returns the URL fragment without its `#`, or an empty string if there is none.
@@ -24,7 +26,8 @@ pub fn exercise() -> Option<String> {
     parameter("exercise")
 }
 
-/// Returns whether the URL has an empty `student` parameter, which means that the student must type an ID.
+/// Returns whether the URL has an empty `student` parameter, which means that the student must type
+/// an ID.
 pub fn asks_for_student() -> bool {
     parameter("student").is_some_and(|id| id.is_empty())
 }
@@ -34,7 +37,8 @@ pub fn is_on_slide() -> bool {
     is_embedded() && parameter("slide").is_some()
 }
 
-/// Returns the student ID for completion codes: the URL's `student` parameter, or the typed ID if that parameter is empty. Returns an empty string if there is no ID.
+/// Returns the student ID for completion codes: the URL's `student` parameter, or the typed ID if
+/// that parameter is empty. Returns an empty string if there is no ID.
 pub fn student() -> String {
     if asks_for_student() { browser::load(STUDENT_ID_KEY) } else { parameter("student") }
         .unwrap_or_default()
@@ -45,18 +49,21 @@ pub fn set_student(id: &str) {
     browser::store(STUDENT_ID_KEY, id);
 }
 
-/// Returns the student's earlier solution of a code exercise, if this page is embedded and the host page has supplied one.
+/// Returns the student's earlier solution of a code exercise, if this page is embedded and the host
+/// page has supplied one.
 pub fn solution() -> Option<String> {
     parameter("solution")
         .filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
 }
 
-/// Returns the URL's `write` parameter: the key of the policy role to open the script editor for. The key is empty for a bare `write`.
+/// Returns the URL's `write` parameter: the key of the policy role to open the script editor for.
+/// The key is empty for a bare `write`.
 pub fn script_role() -> Option<String> {
     parameter("write")
 }
 
-/// Returns the unvalidated scenario key in the URL: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` if there is no fragment.
+/// Returns the unvalidated scenario key in the URL: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` if
+/// there is no fragment.
 pub fn scenario() -> Option<String> {
     match fragment() {
         fragment if fragment.is_empty() => parameter("scenario"),
@@ -80,7 +87,9 @@ pub fn link(fragment: &str) -> String {
     if fragment.is_empty() { base.to_owned() } else { format!("{base}#{fragment}") }
 }
 
-/// Returns the site's absolute root URL, with a trailing slash. A saved standalone page supplies the URL in its `data-site` attribute, which may be empty. Otherwise the root is the parent of this page's folder.
+/// Returns the site's absolute root URL, with a trailing slash. A saved standalone page supplies
+/// the URL in its `data-site` attribute, which may be empty. Otherwise the root is the parent of
+/// this page's folder.
 pub fn site() -> String {
     if let Some(site_url) = browser::root().and_then(|root| root.get_attribute("data-site")) {
         return site_url;
@@ -94,13 +103,16 @@ pub fn playground(fragment: &str) -> String {
     format!("{}play/#{fragment}", site())
 }
 
-/// Returns the playground URL that opens the exercise `link`. The exercise goes in the query string so that it survives a reload, because the run overwrites the fragment. Only a link longer than servers commonly accept goes in the fragment.
+/// Returns the playground URL that opens the exercise `link`. The exercise goes in the query string
+/// so that it survives a reload, because the run overwrites the fragment. Only a link longer than
+/// servers commonly accept goes in the fragment.
 pub fn exercise_url(link: &str) -> String {
     const QUERY_MAX: usize = 7_000;
     format!("{}play/{}exercise={link}", site(), if link.len() > QUERY_MAX { '#' } else { '?' })
 }
 
-/// Returns the URL of the teachers' guide to embedding, if the embed page was opened directly: outside a frame, without parameters and not from a saved file.
+/// Returns the URL of the teachers' guide to embedding, if the embed page was opened directly:
+/// outside a frame, without parameters and not from a saved file.
 pub fn embed_guide_url(lang: Lang) -> Option<String> {
     let window = browser::window()?;
     let parent = window.parent().ok()??;
@@ -112,11 +124,13 @@ pub fn embed_guide_url(lang: Lang) -> Option<String> {
     is_opened_directly.then(|| format!("{}embed/guide/{folder}/index.html", site()))
 }
 
-/// Writes `fragment` into the address bar without a new entry in the history and without a `hashchange`.
+/// Writes `fragment` into the address bar without a new entry in the history and without a
+/// `hashchange`.
 pub fn replace_fragment(fragment: &str) {
     let history = browser::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
-        // A browser may rate-limit history changes. The error is ignored because a later write will succeed.
+        // A browser may rate-limit history changes. The error is ignored because a later write will
+        // succeed.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
     }
 }
@@ -139,7 +153,8 @@ fn location() -> Option<Location> {
     Some(browser::window()?.location())
 }
 
-/// Fetches the script interpreter if the run or exercise in the URL has a script, so that opening it does not block.
+/// Fetches the script interpreter if the run or exercise in the URL has a script, so that opening
+/// it does not block.
 pub async fn preload_interpreter() {
     switchyard_interpreter::preload_if_needed(|| {
         if is_embedded() {
@@ -159,7 +174,8 @@ pub fn is_embedded() -> bool {
     browser::root().is_some_and(|root| root.has_attribute("data-embed"))
 }
 
-/// Reads the embedded player's options from the `data-embed` attribute, the fragment and the query string, in that order of precedence.
+/// Reads the embedded player's options from the `data-embed` attribute, the fragment and the query
+/// string, in that order of precedence.
 ///
 /// # Errors
 /// Returns an error if a parameter is invalid. The message describes the first such parameter.

@@ -1,4 +1,5 @@
-//! The root component. Owns the player and the UI state, applies commands to them, and renders the result from a single `Frame`.
+//! The root component. Owns the player and the UI state, applies commands to them, and renders the
+//! result from a single `Frame`.
 
 mod builder;
 mod builtin;
@@ -102,7 +103,8 @@ pub enum Msg {
     HashChanged,
     /// The page is about to be loaded again, for a new version.
     Reloading,
-    /// A file was read. Holds the file name, the result, and the column dialog if the file is a table whose columns can be chosen.
+    /// A file was read. Holds the file name, the result, and the column dialog if the file is a
+    /// table whose columns can be chosen.
     FileOpened(String, Box<OpenResult>, Option<ColumnDialog>),
     /// The timer for writing the current run into the address bar expired.
     WriteAddress,
@@ -137,7 +139,8 @@ struct DrawnStages {
     has_editor: bool,
 }
 
-/// The state that determines the stage's layout. The stage is measured again whenever this state changes.
+/// The state that determines the stage's layout. The stage is measured again whenever this state
+/// changes.
 #[derive(PartialEq)]
 struct StageGeometry {
     run_id: u32,
@@ -155,7 +158,8 @@ struct StageGeometry {
 pub struct App {
     player: Player,
     frame: Frame,
-    /// Comparison of the results before and after the knob (the scenario's parameter slider) was moved. Updated with `frame`.
+    /// Comparison of the results before and after the knob (the scenario's parameter slider) was
+    /// moved. Updated with `frame`.
     knob_comparison: KnobComparison,
     ui: Rc<Ui>,
     emit: Callback<Command>,
@@ -198,7 +202,8 @@ pub struct App {
     sheet_note: Option<String>,
     announcer: Announcer,
     embedding: Embedding,
-    /// Whether an input was just applied from the inspector, which may have removed the focused element.
+    /// Whether an input was just applied from the inspector, which may have removed the focused
+    /// element.
     refocus: bool,
     autosave: Autosave,
     /// Listener that detects leaving fullscreen during a presentation.
@@ -284,8 +289,9 @@ impl Component for App {
                 return false;
             }
             Msg::WriteAddress => {
-                // Skip the write during playback, because the next pause does it. A changed knob is written at once so that it survives a reload.
-                // Never overwrite a fragment that the user has edited since, because it is about to be opened.
+                // Skip the write during playback, because the next pause does it. A changed knob is
+                // written at once so that it survives a reload. Never overwrite a fragment that the
+                // user has edited since, because it is about to be opened.
                 if (!self.player.playing() || self.ui.knob.is_some())
                     && address::fragment() == self.last_fragment
                 {
@@ -397,7 +403,8 @@ impl Component for App {
                 </div>
             };
         }
-        // The panels and the inspector are hidden until requested, but a selection still opens the inspector.
+        // The panels and the inspector are hidden until requested, but a selection still opens the
+        // inspector.
         let shows_details = self.ui.shows_details() && !self.ui.shows_protocols(&self.frame);
         // An embedded player keeps its dimensions regardless of the selection.
         let dense = shows_details && embed.is_none() || active_exercise.is_some();
@@ -468,7 +475,8 @@ impl Component for App {
             self.follow_run_in_builder();
             self.request_frame();
         }
-        // The stage element is removed during a race, and is recreated afterwards or when a second stage is added, so the resize watcher must be reattached.
+        // The stage element is removed during a race, and is recreated afterwards or when a second
+        // stage is added, so the resize watcher must be reattached.
         let is_presented = self.ui.presentation.is_some();
         let single_stage =
             if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
@@ -508,7 +516,8 @@ impl Component for App {
 }
 
 impl App {
-    /// Takes a new frame from the player, and updates what depends on it: the knob comparison, the builder, the exercise grade and the events for the host page.
+    /// Takes a new frame from the player, and updates what depends on it: the knob comparison, the
+    /// builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
         if Mode::current(&self.frame, &self.ui).shows_run() {
@@ -553,7 +562,8 @@ impl App {
         }
     }
 
-    /// Sets the language and theme attributes on the root element, for style sheets and screen readers.
+    /// Sets the language and theme attributes on the root element, for style sheets and screen
+    /// readers.
     fn apply_theme(&self) {
         let Some(root) = browser::root() else { return };
         // The browser only rejects malformed attributes, so these calls cannot fail.
@@ -612,7 +622,8 @@ fn on_drag(scene: &Scene, is_over: bool) -> Callback<DragEvent> {
     let was_dragging = scene.ui.is_dragging_file;
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
-        // `dragleave` also fires when the pointer moves between elements of the page, which does not end the drag.
+        // `dragleave` also fires when the pointer moves between elements of the page, which does
+        // not end the drag.
         let is_over = is_over && has_files(&event)
             || !is_over && event.related_target().is_some() && was_dragging;
         if is_over != was_dragging {

@@ -1,6 +1,9 @@
-//! The page's interface to the background web worker, which does slow or rare work: sweeps, figures, data exports and file imports.
+//! The page's interface to the background web worker, which does slow or rare work: sweeps,
+//! figures, data exports and file imports.
 //!
-//! The worker is the program in `web/engine`, and is fetched when it is first needed. [`switchyard_picture::worker`] defines the messages. A worker runs its jobs one after another and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
+//! The worker is the program in `web/engine`, and is fetched when it is first needed.
+//! [`switchyard_picture::worker`] defines the messages. A worker runs its jobs one after another
+//! and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 
 mod search;
 
@@ -122,7 +125,8 @@ impl BackgroundWorker {
     /// Sends `job` to the worker in `slot`, starting a worker if the slot is empty.
     ///
     /// # Errors
-    /// Returns an error with the browser's message if the worker cannot be started or the job cannot be sent.
+    /// Returns an error with the browser's message if the worker cannot be started or the job
+    /// cannot be sent.
     pub fn start_or_send(
         slot: &mut Option<Self>,
         job: &Job,
@@ -142,10 +146,12 @@ impl BackgroundWorker {
         self.0.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
     }
 
-    /// Sends `question` about a Kubernetes cluster to the worker in `slot`, starting a worker if the slot is empty.
+    /// Sends `question` about a Kubernetes cluster to the worker in `slot`, starting a worker if
+    /// the slot is empty.
     ///
     /// # Errors
-    /// Returns an error with the browser's message if the worker cannot be started or the request cannot be sent.
+    /// Returns an error with the browser's message if the worker cannot be started or the request
+    /// cannot be sent.
     pub fn ask_about_cluster(
         slot: &mut Option<Self>,
         question: &Question,
@@ -170,7 +176,8 @@ impl BackgroundWorker {
     }
 }
 
-/// Reads a file of any supported format. A worker is fetched only if [`library::open_light`] cannot handle the format.
+/// Reads a file of any supported format. A worker is fetched only if [`library::open_light`] cannot
+/// handle the format.
 ///
 /// # Errors
 /// Returns an error if the file is invalid or the worker fails.

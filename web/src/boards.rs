@@ -1,4 +1,5 @@
-//! Dashboards for resilience, autoscaling and batch jobs. Each can appear below the stage (the drawing of the system) or in a panel.
+//! Dashboards for resilience, autoscaling and batch jobs. Each can appear below the stage (the
+//! drawing of the system) or in a panel.
 
 pub mod batch;
 pub mod elastic;

@@ -1,4 +1,5 @@
-//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground needs. None of them panics when the browser refuses a call.
+//! Browser APIs: re-exports from [`switchyard_browser`], and helpers that only the playground
+//! needs. None of them panics when the browser refuses a call.
 
 pub mod save;
 
@@ -63,7 +64,8 @@ pub fn width() -> f64 {
 /// Moves the focus to the element with this id.
 pub fn focus(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
-        // SVG elements have the same `focus` method, so the unchecked cast works for them too. If the element cannot be focused, the focus is unchanged.
+        // SVG elements have the same `focus` method, so the unchecked cast works for them too. If
+        // the element cannot be focused, the focus is unchanged.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
 }
@@ -93,7 +95,8 @@ pub fn height_of(selector: &str) -> Option<u32> {
     u32::try_from(element(selector)?.scroll_height()).ok()
 }
 
-/// Selects the text of the element that matches `selector` and copies it with the legacy `execCommand`, which needs no permission inside an iframe.
+/// Selects the text of the element that matches `selector` and copies it with the legacy
+/// `execCommand`, which needs no permission inside an iframe.
 pub fn select_and_copy(selector: &str) -> Option<()> {
     let target = element(selector)?;
     window()?.get_selection().ok()??.select_all_children(&target).ok()?;
@@ -108,7 +111,9 @@ pub fn click(id: &str) {
     }
 }
 
-/// Returns the value of the `<select>` that fired `event`. After a choice by pointer, the element is blurred so that the page's shortcuts work again. After a choice by keyboard, it keeps the focus.
+/// Returns the value of the `<select>` that fired `event`. After a choice by pointer, the element
+/// is blurred so that the page's shortcuts work again. After a choice by keyboard, it keeps the
+/// focus.
 pub fn selected_value(event: &Event) -> Option<String> {
     let select: HtmlSelectElement = event.target()?.dyn_into().ok()?;
     // If the browser does not support `:focus-visible`, leave the focus unchanged.
@@ -119,7 +124,8 @@ pub fn selected_value(event: &Event) -> Option<String> {
     Some(select.value())
 }
 
-/// Returns whether the window only fits one pane at a time, as on a phone. The media query matches the style sheets.
+/// Returns whether the window only fits one pane at a time, as on a phone. The media query matches
+/// the style sheets.
 pub fn is_narrow() -> bool {
     matches_media("(max-width: 639px), (max-width: 1023px) and (max-height: 559px)")
 }
@@ -135,10 +141,12 @@ fn window_px() -> f64 {
     width.unwrap_or(1_024.0)
 }
 
-/// Estimates the timeline's width in CSS pixels from the window's width, because measuring the element would force a layout.
+/// Estimates the timeline's width in CSS pixels from the window's width, because measuring the
+/// element would force a layout.
 pub fn timeline_px() -> f64 {
     let width = window_px();
-    // On a phone the timeline has a row to itself. Elsewhere it shares the row with the playback controls.
+    // On a phone the timeline has a row to itself. Elsewhere it shares the row with the playback
+    // controls.
     let controls_width = if width < PHONE_WIDTH_LIMIT_PX { 24.0 } else { 560.0 };
     (width - controls_width).max(120.0)
 }

@@ -1,4 +1,5 @@
-//! Modal dialogs, one for each variant of [`Dialog`](crate::state::Dialog) that does not belong to a mode.
+//! Modal dialogs, one for each variant of [`Dialog`](crate::state::Dialog) that does not belong to
+//! a mode.
 
 pub mod embed;
 pub mod maker;

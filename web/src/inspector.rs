@@ -1,4 +1,5 @@
-//! The inspector: a side panel with the selected object's state, the decisions about it, its history and its actions.
+//! The inspector: a side panel with the selected object's state, the decisions about it, its
+//! history and its actions.
 
 mod chain;
 mod container;
@@ -34,7 +35,8 @@ pub fn inspector(scene: &Scene) -> Html {
             html! { <container::ContainerTimeline scene={scene.clone()} {id} /> }
         }
     };
-    // If the whole system is selected, the close button is only needed in layouts where the inspector is a drawer.
+    // If the whole system is selected, the close button is only needed in layouts where the
+    // inspector is a drawer.
     let is_system_selected = scene.ui.selected == Selected::System;
     html! {
         <section class="side" data-testid="inspector" aria-label={scene.translate(Text::Inspector)}>

@@ -1,10 +1,17 @@
-//! The playground: a web page on which a user watches a simulated cluster, injects faults, rewinds the run and shares it.
+//! The playground: a web page on which a user watches a simulated cluster, injects faults, rewinds
+//! the run and shares it.
 //!
-//! State has one owner, and data flows in one direction. [`app::App`] owns the [`Player`](switchyard_picture::player::Player), which turns real time into simulated time, and the UI state, [`state::Ui`]. It passes both down as an immutable [`state::Scene`], and components send [`state::Command`]s up. Components render text and controls at most 10 times per second, and [`stage::paint`] draws the animation. A paused page does not modify the DOM. Texts, layouts and still figures need no browser, and are in [`switchyard_picture`].
+//! State has one owner, and data flows in one direction. [`app::App`] owns the
+//! [`Player`](switchyard_picture::player::Player), which turns real time into simulated time, and
+//! the UI state, [`state::Ui`]. It passes both down as an immutable [`state::Scene`], and
+//! components send [`state::Command`]s up. Components render text and controls at most 10 times per
+//! second, and [`stage::paint`] draws the animation. A paused page does not modify the DOM. Texts,
+//! layouts and still figures need no browser, and are in [`switchyard_picture`].
 //!
 //! # Layers
 //!
-//! A layer uses only the layers listed before it, and the modules within a layer form no cycle. `tests/suite/layers.rs` checks both rules.
+//! A layer uses only the layers listed before it, and the modules within a layer form no cycle.
+//! `tests/suite/layers.rs` checks both rules.
 //!
 //! | layer | what it is |
 //! | --- | --- |

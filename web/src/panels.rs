@@ -1,4 +1,5 @@
-//! The panels and their tab strip. They appear under the stage or, in a short window, in a drawer shared with the inspector. On a phone the strip also has a button for the stage.
+//! The panels and their tab strip. They appear under the stage or, in a short window, in a drawer
+//! shared with the inspector. On a phone the strip also has a button for the stage.
 
 mod events;
 pub mod gantt;
@@ -76,7 +77,8 @@ fn pinned_tab(scene: &Scene) -> Option<Tab> {
         .filter(|tab| available_tabs(scene).contains(tab))
 }
 
-/// Renders the pin controls. Pinning moves the selected panel to the right and selects the first other available tab.
+/// Renders the pin controls. Pinning moves the selected panel to the right and selects the first
+/// other available tab.
 fn pin(scene: &Scene) -> Html {
     if let Some(tab) = pinned_tab(scene) {
         let others = available_tabs(scene).into_iter().filter(|other| *other != scene.ui.tab);

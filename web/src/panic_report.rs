@@ -1,6 +1,7 @@
 //! The panic report: the message, the seed and the last commands, ready to be copied.
 //!
-//! The report is built without Yew, which may be the cause of the panic. The page's state is unreliable after a panic, so the only recovery offered is a reload.
+//! The report is built without Yew, which may be the cause of the panic. The page's state is
+//! unreliable after a panic, so the only recovery offered is a reload.
 
 use crate::{address, browser};
 use std::cell::{Cell, RefCell};

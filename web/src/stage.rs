@@ -1,6 +1,10 @@
-//! The stage, which is the main animated view: arrivals, gateway, control plane and workers, and the messages in flight between them.
+//! The stage, which is the main animated view: arrivals, gateway, control plane and workers, and
+//! the messages in flight between them.
 //!
-//! Everything that can be read, focused or clicked is a component. Moving parts are painted by [`paint::Painter`] into two layers above and below the cards. The control plane is in the middle: a single disc, or a [`ring`] of nodes if its task ledger is replicated. A scenario about a specific topic shows that topic's [`picture`] instead.
+//! Everything that can be read, focused or clicked is a component. Moving parts are painted by
+//! [`paint::Painter`] into two layers above and below the cards. The control plane is in the
+//! middle: a single disc, or a [`ring`] of nodes if its task ledger is replicated. A scenario about
+//! a specific topic shows that topic's [`picture`] instead.
 
 pub mod caption;
 mod style;
@@ -51,7 +55,8 @@ pub fn stage(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the cluster and its animation layers. When two branches are compared, this is rendered once for each, with the differences marked.
+/// Renders the cluster and its animation layers. When two branches are compared, this is rendered
+/// once for each, with the differences marked.
 pub fn scene_view(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
@@ -127,7 +132,8 @@ pub fn scene_view(scene: &Scene) -> Html {
     }
 }
 
-/// Returns the stroke width of the edge between the control plane and the worker map. The width grows logarithmically with the worker messages of the last second.
+/// Returns the stroke width of the edge between the control plane and the worker map. The width
+/// grows logarithmically with the worker messages of the last second.
 fn edge_width(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
@@ -178,7 +184,8 @@ fn control(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the central queue of late binding: tasks waiting for a worker and containers waiting for a node.
+/// Renders the central queue of late binding: tasks waiting for a worker and containers waiting for
+/// a node.
 fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let containers = &scene.frame.view.containers;

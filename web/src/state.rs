@@ -1,4 +1,5 @@
-//! The state of the page besides the run, the commands that change it, and the [`Scene`] that components get. No markup.
+//! The state of the page besides the run, the commands that change it, and the [`Scene`] that
+//! components get. No markup.
 
 mod direction;
 mod selection;

@@ -1,6 +1,10 @@
 //! The kube-scheduler: filtering, scoring and preemption, with the reasons for each decision.
 //!
-//! A pod passes through a funnel. The **filters** select the feasible nodes, each **score** plugin rates each of them from 0 to 100, and the node with the largest weighted sum wins. If no node is feasible, **preemption** looks for pods of lower priority to evict. The arithmetic matches upstream Kubernetes exactly: 64-bit integers with truncating division, and doubles only where upstream uses them.
+//! A pod passes through a funnel. The **filters** select the feasible nodes, each **score** plugin
+//! rates each of them from 0 to 100, and the node with the largest weighted sum wins. If no node is
+//! feasible, **preemption** looks for pods of lower priority to evict. The arithmetic matches
+//! upstream Kubernetes exactly: 64-bit integers with truncating division, and doubles only where
+//! upstream uses them.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_algorithms::kube; }
@@ -19,9 +23,18 @@
 //!
 //! # Main types
 //!
-//! Identical pods share a [`PodTemplate`], like the pods of a Deployment. The template holds the labels and everything else that affects placement. A [`Cluster`] holds nodes, templates and the pods that are bound to nodes. A [`Scheduler`] owns a cluster and chooses nodes. It records its recent decisions and can explain each of them as a [`Funnel`]. For templates whose scores depend only on the individual node, it keeps the nodes in a tournament tree, so that a decision need not scan them all. [`hpa`] is the horizontal pod autoscaler, which computes replica counts.
+//! Identical pods share a [`PodTemplate`], like the pods of a Deployment. The template holds the
+//! labels and everything else that affects placement. A [`Cluster`] holds nodes, templates and the
+//! pods that are bound to nodes. A [`Scheduler`] owns a cluster and chooses nodes. It records its
+//! recent decisions and can explain each of them as a [`Funnel`]. For templates whose scores depend
+//! only on the individual node, it keeps the nodes in a tournament tree, so that a decision need
+//! not scan them all. [`hpa`] is the horizontal pod autoscaler, which computes replica counts.
 //!
-//! Quantities are integers: millicores of CPU, bytes of memory, and units of any other resource. "Upstream" means `pkg/scheduler/framework/plugins` and `pkg/controller/podautoscaler` in `kubernetes/kubernetes`, as of 1.33. Volumes, ports, device claims, nominated pods and the scheduling queue are not modelled. Neither are the default spread constraints that upstream applies to pods of a service that specify none.
+//! Quantities are integers: millicores of CPU, bytes of memory, and units of any other resource.
+//! "Upstream" means `pkg/scheduler/framework/plugins` and `pkg/controller/podautoscaler` in
+//! `kubernetes/kubernetes`, as of 1.33. Volumes, ports, device claims, nominated pods and the
+//! scheduling queue are not modelled. Neither are the default spread constraints that upstream
+//! applies to pods of a service that specify none.
 
 mod label;
 mod pod;

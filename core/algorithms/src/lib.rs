@@ -1,6 +1,8 @@
 //! Combinatorial optimisation, and the rules of Kubernetes' scheduler and autoscaler.
 //!
-//! This crate must not depend on policies or on the passing of simulated time. Programs use it through the crate `switchyard`, whose documentation gives an overview of the crates. Used directly, it makes no compatibility promise.
+//! This crate must not depend on policies or on the passing of simulated time. Programs use it
+//! through the crate `switchyard`, whose documentation gives an overview of the crates. Used
+//! directly, it makes no compatibility promise.
 
 pub mod optimize;
 pub mod kube;

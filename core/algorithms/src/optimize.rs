@@ -1,6 +1,10 @@
 //! Combinatorial optimisation over integers: exact solvers and the standard heuristics.
 //!
-//! Every function in this module is pure, and independent of the simulation, the clock and external randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers return a [`Search`]: the best solution found, a bound on the optimum, and whether the two meet. A solver's [`Budget`] is counted in steps rather than seconds, so the result is the same on every host.
+//! Every function in this module is pure, and independent of the simulation, the clock and external
+//! randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers
+//! return a [`Search`]: the best solution found, a bound on the optimum, and whether the two meet.
+//! A solver's [`Budget`] is counted in steps rather than seconds, so the result is the same on
+//! every host.
 //!
 //! | module | problem | method |
 //! | --- | --- | --- |
@@ -34,7 +38,8 @@ pub mod transport;
 pub mod linear;
 pub mod job_shop;
 
-/// The number of steps that a search may take before it gives up. A step is one elementary operation, which takes a few nanoseconds.
+/// The number of steps that a search may take before it gives up. A step is one elementary
+/// operation, which takes a few nanoseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget(pub u64);
 

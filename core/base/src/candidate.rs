@@ -12,14 +12,16 @@ pub const CANDIDATES: usize = 8;
 pub struct Candidate {
     /// The task, node or container that was considered.
     pub who: CandidateId,
-    /// The value that candidates were compared by. The policy's [`crate::policy::Measure`] defines its meaning.
+    /// The value that candidates were compared by. The policy's [`crate::policy::Measure`] defines
+    /// its meaning.
     #[serde(serialize_with = "serialize_score")]
     pub score: i64,
     /// The outcome for this candidate.
     pub verdict: Verdict,
 }
 
-/// Serializes a score exactly in human-readable formats, and otherwise as the nearest `f64`, which every consumer can represent.
+/// Serializes a score exactly in human-readable formats, and otherwise as the nearest `f64`, which
+/// every consumer can represent.
 fn serialize_score<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> {
     if serializer.is_human_readable() {
         serializer.serialize_i64(*number)
@@ -37,7 +39,9 @@ pub enum CandidateId {
     Task(TaskId),
     Node(NodeId),
     Container(ContainerId),
-    /// A pseudo-candidate for the bound of a search, which no plan can beat. The chosen candidate's score is then the score of the plan that contains it, and the difference is the optimality gap.
+    /// A pseudo-candidate for the bound of a search, which no plan can beat. The chosen candidate's
+    /// score is then the score of the plan that contains it, and the difference is the optimality
+    /// gap.
     Bound,
 }
 
@@ -70,9 +74,11 @@ pub enum Verdict {
     Skewed,
     /// The search reached its bound, so no plan is better.
     Proved,
-    /// The search gave up before it reached its bound or ruled the bound out, so a better plan may exist.
+    /// The search gave up before it reached its bound or ruled the bound out, so a better plan may
+    /// exist.
     Unproved,
-    /// Ruled out: the node is ejected, is a spare, belongs to another layer, or has a copy of the task.
+    /// Ruled out: the node is ejected, is a spare, belongs to another layer, or has a copy of the
+    /// task.
     Excluded,
 }
 

@@ -1,6 +1,9 @@
 //! Simulated time in integer microseconds, with parsing and formatting.
 //!
-//! Nothing here reads the host's clock. A [`Time`] is an instant since the start of the run, and a [`Duration`] is the distance between two instants. Both use a text form such as `250ms`, `1.5s`, `2m` or `1h`; a bare number means seconds. Formats that are not human-readable store a number of seconds, which is infinite for [`Time::NEVER`].
+//! Nothing here reads the host's clock. A [`Time`] is an instant since the start of the run, and a
+//! [`Duration`] is the distance between two instants. Both use a text form such as `250ms`, `1.5s`,
+//! `2m` or `1h`; a bare number means seconds. Formats that are not human-readable store a number of
+//! seconds, which is infinite for [`Time::NEVER`].
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
@@ -11,7 +14,8 @@ use std::str::FromStr;
 /// Microseconds in one second.
 pub const SECOND: u64 = 1_000_000;
 
-/// The longest time allowed in a scenario, in microseconds: about 285 years, so that the sum of two times never overflows.
+/// The longest time allowed in a scenario, in microseconds: about 285 years, so that the sum of two
+/// times never overflows.
 pub const LONGEST: u64 = 9_000_000_000_000_000;
 
 /// A point in simulated time, in microseconds since the start of the run.
@@ -57,7 +61,8 @@ impl Duration {
         Self(millis * 1_000)
     }
 
-    /// Rounds `secs` to the nearest microsecond. Returns `None` if it is negative, not finite or beyond [`LONGEST`].
+    /// Rounds `secs` to the nearest microsecond. Returns `None` if it is negative, not finite or
+    /// beyond [`LONGEST`].
     pub fn from_secs_f64(secs: f64) -> Option<Self> {
         let micros = secs * SECOND as f64;
         (micros >= 0.0 && micros <= LONGEST as f64).then_some(Self((micros + 0.5) as u64))
@@ -171,7 +176,10 @@ pub fn unit(name: &str) -> Option<f64> {
 /// A number, and the seconds in its unit if it has one.
 type Term = (f64, Option<f64>);
 
-/// Parses a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`, into seconds. `parse_term` parses each term, and a lone number without a unit is multiplied by `default_unit`. If there are several terms, each needs a smaller unit than the previous one, so `1h30` and `1m 5m` are rejected.
+/// Parses a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`, into seconds.
+/// `parse_term` parses each term, and a lone number without a unit is multiplied by `default_unit`.
+/// If there are several terms, each needs a smaller unit than the previous one, so `1h30` and
+/// `1m 5m` are rejected.
 #[doc(hidden)]
 pub fn sum_of_terms(
     text: &str,
@@ -234,7 +242,8 @@ impl FromStr for Time {
 }
 
 impl fmt::Display for Duration {
-    /// Formats the duration in the shortest exact form: `0s`, `250us`, `12.5ms`, `1.5s`, and seconds for anything longer.
+    /// Formats the duration in the shortest exact form: `0s`, `250us`, `12.5ms`, `1.5s`, and
+    /// seconds for anything longer.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, size, mut digits) = match self.0 {
             0 => return f.write_str("0s"),

@@ -1,6 +1,9 @@
 //! Distributions: samplers of durations and arrival times, bit-identical on every host.
 //!
-//! A [`Sampler`] is built once from a validated [`Distribution`]. It stores the parameters scaled to microseconds and a reference to any lookup tables. An exponential draw, the most common kind, takes one random word, one comparison and one multiplication. Elementary functions come from `libm`, never from the host.
+//! A [`Sampler`] is built once from a validated [`Distribution`]. It stores the parameters scaled
+//! to microseconds and a reference to any lookup tables. An exponential draw, the most common kind,
+//! takes one random word, one comparison and one multiplication. Elementary functions come from
+//! `libm`, never from the host.
 
 mod arrival;
 mod key;
@@ -121,7 +124,8 @@ fn micros(length: f64) -> Duration {
     Duration(((length + 0.5) as i64 as u64).min(LONGEST))
 }
 
-/// Draws a standard normal variable by Marsaglia's polar method. The second value is discarded so that no state is needed.
+/// Draws a standard normal variable by Marsaglia's polar method. The second value is discarded so
+/// that no state is needed.
 fn normal(rng: &mut Rng) -> f64 {
     loop {
         let x = 2.0 * rng.unit() - 1.0;
@@ -137,7 +141,8 @@ impl Distribution {
     /// Validates the distribution's parameters.
     ///
     /// # Errors
-    /// Returns an error if a parameter is invalid, with the name of the first such parameter and what was expected.
+    /// Returns an error if a parameter is invalid, with the name of the first such parameter and
+    /// what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Fixed(length) => check_bounds("", length),
@@ -180,7 +185,8 @@ impl Distribution {
         self.mean_micros().map_or(Duration(LONGEST), micros)
     }
 
-    /// Returns the unrounded mean in microseconds, or `None` if the tail is too heavy for a finite mean.
+    /// Returns the unrounded mean in microseconds, or `None` if the tail is too heavy for a finite
+    /// mean.
     pub fn mean_micros(&self) -> Option<f64> {
         Some(match *self {
             Self::Fixed(length) => length.0 as f64,
@@ -198,7 +204,8 @@ impl Distribution {
 /// Minimum Pareto shape, which gives the heaviest tail. Below it, nearly every draw is [`LONGEST`].
 const SHAPE_MIN: f64 = 0.01;
 
-/// The name of an invalid parameter and a message with what was expected. The name is empty if there is only one parameter.
+/// The name of an invalid parameter and a message with what was expected. The name is empty if
+/// there is only one parameter.
 pub type Fault = (&'static str, String);
 
 fn fault(param: &'static str, message: String) -> Result<(), Fault> {
@@ -241,7 +248,8 @@ mod tests {
         (0..DRAWS).map(|_| sampler.sample(&mut rng).as_secs_f64()).collect()
     }
 
-    /// Returns the Kolmogorov-Smirnov distance between the empirical distribution of `draws` and `cdf`.
+    /// Returns the Kolmogorov-Smirnov distance between the empirical distribution of `draws` and
+    /// `cdf`.
     fn distance(mut draws: Vec<f64>, cdf: impl Fn(f64) -> f64) -> f64 {
         draws.sort_by(f64::total_cmp);
         let n = draws.len() as f64;

@@ -53,7 +53,8 @@ impl Failure {
         (Self::Cancelled, "cancelled"),
     ];
 
-    /// Returns whether this failure may be retried. Client-side rejections are not, nor are failures for which another attempt is useless.
+    /// Returns whether this failure may be retried. Client-side rejections are not, nor are
+    /// failures for which another attempt is useless.
     pub fn is_retried(self) -> bool {
         let is_client_side =
             matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);

@@ -1,6 +1,7 @@
 //! The dependency graph of tasks: a directed acyclic graph in two flat tables.
 //!
-//! A vertex is a task listed explicitly in a scenario, numbered by source and then by position in the source. Randomly generated tasks have no dependencies and no vertex.
+//! A vertex is a task listed explicitly in a scenario, numbered by source and then by position in
+//! the source. Randomly generated tasks have no dependencies and no vertex.
 
 use crate::hint::hint;
 use std::collections::BTreeMap;
@@ -17,7 +18,8 @@ pub struct Fault {
     pub message: String,
 }
 
-/// A task dependency graph. The predecessor and successor lists hold vertices in the order of the input.
+/// A task dependency graph. The predecessor and successor lists hold vertices in the order of the
+/// input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Graph {
     predecessors: Table,
@@ -26,7 +28,8 @@ pub struct Graph {
     order: Vec<u32>,
 }
 
-/// Adjacency lists, concatenated into one vector. Invariant: `starts` has one more entry than there are lists.
+/// Adjacency lists, concatenated into one vector. Invariant: `starts` has one more entry than there
+/// are lists.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Table {
     starts: Vec<u32>,
@@ -49,10 +52,12 @@ impl Table {
 }
 
 impl Graph {
-    /// Builds a graph from vertices, each given as an optional name and the names of its predecessors.
+    /// Builds a graph from vertices, each given as an optional name and the names of its
+    /// predecessors.
     ///
     /// # Errors
-    /// Returns an error if a dependency's name is unknown or ambiguous, if a vertex depends on itself directly or indirectly, or if there are more than [`EDGES`] edges.
+    /// Returns an error if a dependency's name is unknown or ambiguous, if a vertex depends on
+    /// itself directly or indirectly, or if there are more than [`EDGES`] edges.
     pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, Fault> {
         let fault = |vertex: usize, message: String| Err(Fault { vertex, message });
         // A name that two vertices have maps to `None`.
@@ -140,7 +145,8 @@ impl Graph {
         &self.order
     }
 
-    /// Returns the path with the largest total vertex weight, from its first vertex to its last. Ties go to the lowest index, both for the last vertex and for each predecessor.
+    /// Returns the path with the largest total vertex weight, from its first vertex to its last.
+    /// Ties go to the lowest index, both for the last vertex and for each predecessor.
     ///
     /// # Panics
     /// Panics unless there is exactly one weight per vertex.
@@ -173,7 +179,8 @@ impl Graph {
         self.critical_path(weights)
     }
 
-    /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if it has none.
+    /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if
+    /// it has none.
     pub fn levels(&self) -> Vec<u32> {
         let mut levels = vec![0; self.len()];
         for vertex in &self.order {
@@ -185,7 +192,8 @@ impl Graph {
     }
 }
 
-/// Sorts topologically by Kahn's algorithm, lowest ready vertex first. Vertices on or after a cycle are omitted.
+/// Sorts topologically by Kahn's algorithm, lowest ready vertex first. Vertices on or after a cycle
+/// are omitted.
 fn topological_order(predecessors: &[Vec<u32>], successors: &[Vec<u32>]) -> Vec<u32> {
     let mut in_degree: Vec<usize> = predecessors.iter().map(Vec::len).collect();
     let roots = (0..predecessors.len() as u32).filter(|vertex| in_degree[*vertex as usize] == 0);
@@ -203,7 +211,8 @@ fn topological_order(predecessors: &[Vec<u32>], successors: &[Vec<u32>]) -> Vec<
     order
 }
 
-/// Returns a cycle among the vertices missing from `order`. Each vertex is followed by the one it waits for.
+/// Returns a cycle among the vertices missing from `order`. Each vertex is followed by the one it
+/// waits for.
 fn find_cycle(predecessors: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
     let mut stuck = vec![true; predecessors.len()];
     order.iter().for_each(|vertex| stuck[*vertex as usize] = false);

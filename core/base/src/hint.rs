@@ -1,6 +1,7 @@
 //! Helpers for error messages: "did you mean" suggestions, and truncation of long texts.
 
-/// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none is close. One edit is allowed per three letters of the candidate, and two at most.
+/// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none
+/// is close. One edit is allowed per three letters of the candidate, and two at most.
 pub fn hint(word: &str, candidates: &[&str]) -> String {
     nearest_word(word, candidates)
         .map(|candidate| format!(" (did you mean {candidate:?}?)"))

@@ -1,4 +1,5 @@
-//! Identifiers, which are small integers. The scenario and the world store the matching names; the trace and the policies see only the identifiers.
+//! Identifiers, which are small integers. The scenario and the world store the matching names; the
+//! trace and the policies see only the identifiers.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -66,7 +67,8 @@ id!(
     ReplicaId, u8, "s"
 );
 
-/// The number of an event in its trace, counted from 0. The same run gives the same numbers on every host.
+/// The number of an event in its trace, counted from 0. The same run gives the same numbers on
+/// every host.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]

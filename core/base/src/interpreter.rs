@@ -1,6 +1,9 @@
-//! The interface between scripted policies and the interpreter that runs them. Only plain data crosses it.
+//! The interface between scripted policies and the interpreter that runs them. Only plain data
+//! crosses it.
 //!
-//! A request passes the script's state to the interpreter, and the reply returns it with a list of the edits. The interpreter therefore holds no essential state, script state is cloned with the world, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
+//! A request passes the script's state to the interpreter, and the reply returns it with a list of
+//! the edits. The interpreter therefore holds no essential state, script state is cloned with the
+//! world, and the interpreter can be a separate, lazily loaded wasm program ([`remote`]).
 
 mod state;
 pub mod remote;
@@ -16,8 +19,8 @@ use std::sync::OnceLock;
 /// A function that handles a [`Request`].
 pub type Interpreter = fn(Request<'_>) -> Reply;
 
-/// The deadline of a task without one, in seconds: after the end of every run. It is finite, because Rhai compares real numbers
-/// by their relative difference, which infinity does not have.
+/// The deadline of a task without one, in seconds: after the end of every run. It is finite,
+/// because Rhai compares real numbers by their relative difference, which infinity does not have.
 pub const NEVER: f64 = 1e10;
 
 /// Maximum number of lines of script output that a run retains.
@@ -60,7 +63,8 @@ pub struct Call<'a> {
     /// The values of the top-level variables, in the order of [`ScriptOutline::state`].
     #[serde(skip)]
     pub state: State,
-    /// The seed of `random`. Without one the call is pure: it can neither draw random numbers nor change the state.
+    /// The seed of `random`. Without one the call is pure: it can neither draw random numbers nor
+    /// change the state.
     #[serde(rename = "chance")]
     pub random_seed: Option<u64>,
     /// Maximum number of operations that the call may execute.
@@ -131,7 +135,8 @@ pub struct Slider {
     pub min: f64,
     /// Maximum value.
     pub max: f64,
-    /// Whether the parameter was declared with integers only, so that its slider moves in steps of 1.
+    /// Whether the parameter was declared with integers only, so that its slider moves in steps
+    /// of 1.
     pub is_whole: bool,
 }
 
@@ -152,7 +157,8 @@ pub struct CallResult {
     pub state: State,
     /// The edits that the call made to the state, in order.
     pub edits: Vec<Edit>,
-    /// The parts of the state that a pure call read. Its result stays valid until an edit changes one of them.
+    /// The parts of the state that a pure call read. Its result stays valid until an edit changes
+    /// one of them.
     pub reads: Vec<CellHash>,
     /// Lines written by `print` and `debug`.
     pub printed: Vec<String>,
@@ -160,7 +166,8 @@ pub struct CallResult {
     pub line: u32,
     /// Number of operations executed.
     pub operations: u64,
-    /// Whether the call read its last argument. A queue's sort key that does not read `now` stays valid while its task waits.
+    /// Whether the call read its last argument. A queue's sort key that does not read `now` stays
+    /// valid while its task waits.
     pub read_last: bool,
 }
 

@@ -1,8 +1,11 @@
-//! Time, identifiers, random streams, distributions, the event queue, and the types shared by all policy tables.
+//! Time, identifiers, random streams, distributions, the event queue, and the types shared by all
+//! policy tables.
 //!
-//! The crate must not depend on any policy, protocol or scenario. Programs use it through the crate `switchyard`, which has an overview of all crates; on its own it promises no compatibility.
+//! The crate must not depend on any policy, protocol or scenario. Programs use it through the crate
+//! `switchyard`, which has an overview of all crates; on its own it promises no compatibility.
 
-/// Includes the text of a file under the `static` folder, which the calling crate's `build.rs` locates.
+/// Includes the text of a file under the `static` folder, which the calling crate's `build.rs`
+/// locates.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! static_text {

@@ -1,6 +1,8 @@
 //! Sorting, an ordered map and a queue, all designed for small compiled size.
 //!
-//! The standard sort is fast but large, and the wasm binary contains a copy for every element type and comparator. The functions here therefore sort indices, or integers that pack a key with an index, and then permute the elements.
+//! The standard sort is fast but large, and the wasm binary contains a copy for every element type
+//! and comparator. The functions here therefore sort indices, or integers that pack a key with an
+//! index, and then permute the elements.
 
 mod ascending;
 mod slice_queue;
@@ -13,7 +15,8 @@ use crate::ids::TaskId;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-/// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts first, which instantiates the standard sort at each call site.
+/// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
+/// first, which instantiates the standard sort at each call site.
 pub trait Gather: Iterator + Sized {
     fn gather<C: Default + Extend<Self::Item>>(self) -> C {
         let mut collection = C::default();
@@ -100,17 +103,20 @@ pub fn unsigned_key(key: i64) -> u64 {
     key as u64 ^ 1 << 63
 }
 
-/// The sort key of a queued task: the queue discipline's key, then the arrival time, then the task ID.
+/// The sort key of a queued task: the queue discipline's key, then the arrival time, then the task
+/// ID.
 pub type QueueKey = (i64, Time, TaskId);
 
-/// Sorts pairs of a key and its original index in descending order, so the task served last comes first.
+/// Sorts pairs of a key and its original index in descending order, so the task served last comes
+/// first.
 pub fn sort_last_first(entries: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
     let mut entries = BinaryHeap::from(entries).into_sorted_vec();
     entries.reverse();
     entries
 }
 
-/// Returns the nearest rank of a percentile among `count` sorted values, counted from 1: the first value with at least `percent` % of all values at or below it.
+/// Returns the nearest rank of a percentile among `count` sorted values, counted from 1: the first
+/// value with at least `percent` % of all values at or below it.
 pub fn nearest_rank(count: u64, percent: u64) -> u64 {
     (count * percent).div_ceil(100).max(1)
 }

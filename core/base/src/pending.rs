@@ -1,8 +1,13 @@
 //! The event queue (pending event set): all future events, earliest first.
 //!
-//! Entries due at the same time are popped by [`Rank`], then in insertion order, so ties never depend on the shape of the heap. A cancellable entry owns a slot, and cancelling frees the slot. Entries that have lost their slot are skipped when they reach the top, and removed in bulk when they are the majority.
+//! Entries due at the same time are popped by [`Rank`], then in insertion order, so ties never
+//! depend on the shape of the heap. A cancellable entry owns a slot, and cancelling frees the slot.
+//! Entries that have lost their slot are skipped when they reach the top, and removed in bulk when
+//! they are the majority.
 //!
-//! Messages are most of the events of a replicated system, and are due nearly in the order in which they are sent. They are stored in sorted queues (lanes) outside the heap, where adding and removing take constant time. This does not affect the order of removal.
+//! Messages are most of the events of a replicated system, and are due nearly in the order in which
+//! they are sent. They are stored in sorted queues (lanes) outside the heap, where adding and
+//! removing take constant time. This does not affect the order of removal.
 //!
 //! There is no decrease-key: moving a timer to an earlier time is a cancel and a push.
 
@@ -21,7 +26,8 @@ pub use self::EventQueue as Pending;
 pub enum Rank {
     /// An action of a user or a script.
     Input = 0,
-    /// The end of a slice, for disciplines that queue the preempted task before one that arrives at that instant.
+    /// The end of a slice, for disciplines that queue the preempted task before one that arrives at
+    /// that instant.
     EarlySlice,
     /// An event that reorders a queue by itself, such as a priority boost.
     Boost,
@@ -67,7 +73,8 @@ impl TimerId {
     pub const NONE: Self = Self(u64::MAX);
 }
 
-/// Bit offset of the rank in an entry's `order`. From high to low bits, `order` packs the rank, the insertion number and the slot. The slot never decides a comparison.
+/// Bit offset of the rank in an entry's `order`. From high to low bits, `order` packs the rank, the
+/// insertion number and the slot. The slot never decides a comparison.
 const RANK_SHIFT: u32 = 61;
 const PUSH_SHIFT: u32 = 24;
 const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
@@ -75,7 +82,8 @@ const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
 /// The slot of entries that will not be cancelled.
 const NO_SLOT: u64 = SLOT_MASK;
 
-/// Limit on the insertion scan in a lane. An entry that belongs before this many others is cheaper to put in the heap.
+/// Limit on the insertion scan in a lane. An entry that belongs before this many others is cheaper
+/// to put in the heap.
 const LANE_SCAN_MAX: usize = 32;
 
 /// The timer that holds a slot.
@@ -84,7 +92,8 @@ struct SlotOwner {
     /// The timer's due time. Like all other fields, it is 0 in a free slot.
     at: u64,
     order: u64,
-    /// Due time of the timer's heap entry. Invariant: `(queued_at, queued_order)` is not later than `(at, order)`, and equals it unless the timer was reset.
+    /// Due time of the timer's heap entry. Invariant: `(queued_at, queued_order)` is not later than
+    /// `(at, order)`, and equals it unless the timer was reset.
     queued_at: u64,
     queued_order: u64,
 }
@@ -107,7 +116,8 @@ pub struct EventQueue<T> {
     len: usize,
     /// Number of insertions so far, shifted left by `PUSH_SHIFT`.
     pushes: u64,
-    /// The owner of each slot. Invariant: an entry with a slot is live if and only if its `order` is the owner's `queued_order`.
+    /// The owner of each slot. Invariant: an entry with a slot is live if and only if its `order`
+    /// is the owner's `queued_order`.
     owners: Vec<SlotOwner>,
     free_slots: Vec<u32>,
     cancelled_count: usize,
@@ -138,7 +148,8 @@ impl<T: Copy> EventQueue<T> {
         self.heap.insert(Entry { at: at.0, order, item });
     }
 
-    /// Adds an item like [`EventQueue::push`], but faster if the entries of `lane` are added nearly in the order of their due times.
+    /// Adds an item like [`EventQueue::push`], but faster if the entries of `lane` are added nearly
+    /// in the order of their due times.
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
@@ -187,7 +198,9 @@ impl<T: Copy> EventQueue<T> {
         TimerId(order)
     }
 
-    /// Reschedules a timer, like [`EventQueue::cancel`] followed by [`EventQueue::set`]. `rank` and `item` must be those that `id` was set with. A timeout that is postponed repeatedly does not move in the heap until it reaches the top.
+    /// Reschedules a timer, like [`EventQueue::cancel`] followed by [`EventQueue::set`]. `rank` and
+    /// `item` must be those that `id` was set with. A timeout that is postponed repeatedly does not
+    /// move in the heap until it reaches the top.
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
@@ -246,7 +259,8 @@ impl<T: Copy> EventQueue<T> {
         Some(self.pop_seen())
     }
 
-    /// Removes and returns the entry that [`EventQueue::peek`] just found. Panics if `peek` returned `None`.
+    /// Removes and returns the entry that [`EventQueue::peek`] just found. Panics if `peek`
+    /// returned `None`.
     #[inline]
     pub fn pop_seen(&mut self) -> (Time, T) {
         self.len -= 1;
@@ -295,7 +309,8 @@ impl<T: Copy> EventQueue<T> {
         self.free_slots.push(slot_of(order) as u32);
     }
 
-    /// Removes cancelled entries from the top of the heap, and requeues reset ones at their new times.
+    /// Removes cancelled entries from the top of the heap, and requeues reset ones at their new
+    /// times.
     #[inline]
     fn settle_top(&mut self) {
         while let Some(&top) = self.heap.top()
@@ -347,7 +362,8 @@ mod tests {
         assert_eq!(order, "abcde");
     }
 
-    /// Checks random pushes, cancels and pops, in the heap and in the lanes, against a list of the live entries.
+    /// Checks random pushes, cancels and pops, in the heap and in the lanes, against a list of the
+    /// live entries.
     #[test]
     fn agrees_with_a_sorted_list() {
         let mut rng = Rng::stream(1, "pending");

@@ -1,6 +1,9 @@
-//! Policy tables: self-describing entries, parameters with bounds and help texts, and configured policies.
+//! Policy tables: self-describing entries, parameters with bounds and help texts, and configured
+//! policies.
 //!
-//! A family (queue disciplines, balancers, ...) is a marker type with one `const` table. The web page's menus, `switchyard list`, scenario parsing, the schema, the docs and the tests all read that table and nothing else.
+//! A family (queue disciplines, balancers, ...) is a marker type with one `const` table. The web
+//! page's menus, `switchyard list`, scenario parsing, the schema, the docs and the tests all read
+//! that table and nothing else.
 
 mod keyed;
 mod param;
@@ -35,7 +38,8 @@ pub trait Family: 'static {
     #[doc(hidden)]
     const SCRIPTED: Option<&'static ScriptSupport<Self::Object>> = None;
 
-    /// Keys of parameters that were added after a release. They are serialized only if they differ from the default, so that the files, links and codes of earlier runs stay the same.
+    /// Keys of parameters that were added after a release. They are serialized only if they differ
+    /// from the default, so that the files, links and codes of earlier runs stay the same.
     #[doc(hidden)]
     const LATER_PARAMS: &'static [&'static str] = &[];
 
@@ -70,7 +74,8 @@ pub struct Entry<T: ?Sized> {
     pub measure: Measure,
     /// The configurable parameters.
     pub params: &'static [Param],
-    /// The constructor, which takes the values of `params` in declaration order. [`Values::by_key`] reads them by key.
+    /// The constructor, which takes the values of `params` in declaration order. [`Values::by_key`]
+    /// reads them by key.
     pub build: fn(&Values) -> Box<T>,
 }
 
@@ -93,7 +98,8 @@ pub enum Measure {
     Ratio,
     /// A priority: the smaller number goes first.
     Priority,
-    /// A queue level and a position within it. `queue::level_of` extracts the level, where 0 is the highest.
+    /// A queue level and a position within it. `queue::level_of` extracts the level, where 0 is the
+    /// highest.
     Level,
     /// A negated share, so that the largest has the smallest score.
     Share,
@@ -115,17 +121,20 @@ pub enum Measure {
 
 /// A policy of family `F` with the parameter values that a scenario or a user chose.
 ///
-/// Invariant: the family has an entry at `index`, and `values` holds one valid value for each of its parameters.
+/// Invariant: the family has an entry at `index`, and `values` holds one valid value for each of
+/// its parameters.
 pub struct Policy<F: Family> {
     index: usize,
     values: Values,
-    /// The policy's script if `index` is [`script::INDEX`]. Otherwise an unrelated script that is only stored here; see [`Policy::script_slot`].
+    /// The policy's script if `index` is [`script::INDEX`]. Otherwise an unrelated script that is
+    /// only stored here; see [`Policy::script_slot`].
     script: Option<Script>,
     family: PhantomData<F>,
 }
 
 impl<F: Family> Policy<F> {
-    /// Creates the policy `key` with default parameters. Returns `None` if the table has no such key.
+    /// Creates the policy `key` with default parameters. Returns `None` if the table has no such
+    /// key.
     pub fn new(key: &str) -> Option<Self> {
         let index = F::TABLE.iter().position(|entry| entry.key == key)?;
         let values =
@@ -133,7 +142,8 @@ impl<F: Family> Policy<F> {
         Some(Self { index, values, script: None, family: PhantomData })
     }
 
-    /// Creates a scripted policy, or returns `None` if the family does not support scripts. A script with an error stops the run when it is first called.
+    /// Creates a scripted policy, or returns `None` if the family does not support scripts. A
+    /// script with an error stops the run when it is first called.
     pub fn scripted(script: Script) -> Option<Self> {
         let index = script::INDEX;
         let values = Values(Vec::new());
@@ -145,7 +155,9 @@ impl<F: Family> Policy<F> {
         self.script.as_ref().filter(|_| self.index == script::INDEX)
     }
 
-    /// Returns the stored script, even if it does not implement this policy. The released scenario types cannot gain fields, so a script that has no field of its own is stored in a policy whose family does not support scripts.
+    /// Returns the stored script, even if it does not implement this policy. The released scenario
+    /// types cannot gain fields, so a script that has no field of its own is stored in a policy
+    /// whose family does not support scripts.
     #[doc(hidden)]
     pub fn script_slot(&self) -> Option<&Script> {
         self.script.as_ref()
@@ -165,7 +177,8 @@ impl<F: Family> Policy<F> {
     /// Sets one parameter.
     ///
     /// # Errors
-    /// Returns an error if there is no such parameter or `value` is invalid for it. The message describes what is accepted.
+    /// Returns an error if there is no such parameter or `value` is invalid for it. The message
+    /// describes what is accepted.
     pub fn set(&mut self, key: &str, value: Value) -> Result<(), String> {
         let index = self.position(key)?;
         let kind = self.entry().params[index].kind;
@@ -194,7 +207,8 @@ impl<F: Family> Policy<F> {
         })
     }
 
-    /// Returns this policy with one parameter set. It is meant for hard-coded policies, and panics if [`Policy::set`] fails.
+    /// Returns this policy with one parameter set. It is meant for hard-coded policies, and panics
+    /// if [`Policy::set`] fails.
     #[must_use]
     pub fn with(mut self, key: &str, value: Value) -> Self {
         self.set(key, value).expect("the program sets parameters that exist to values they take");
@@ -266,7 +280,8 @@ impl<F: Family> fmt::Debug for Policy<F> {
 }
 
 impl<F: Family> Serialize for Policy<F> {
-    /// Serializes the bare key if there are no parameters to write, and otherwise `{key: {param: value, ...}}`.
+    /// Serializes the bare key if there are no parameters to write, and otherwise
+    /// `{key: {param: value, ...}}`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if let Some(script) = self.script() {
             return serializer.collect_map([(script::KEY, script)]);

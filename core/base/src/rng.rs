@@ -1,6 +1,8 @@
 //! Random numbers: named streams of one portable generator.
 //!
-//! Every part of the simulation draws from its own named stream, so an extra draw in one part never affects another. For example, the same tasks arrive at the same times whichever balancer is used.
+//! Every part of the simulation draws from its own named stream, so an extra draw in one part never
+//! affects another. For example, the same tasks arrive at the same times whichever balancer is
+//! used.
 
 use rand_core::{Rng as _, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
@@ -20,12 +22,14 @@ pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
 impl Rng {
     /// Creates the stream called `name` for the run with this `seed`.
     pub fn stream(seed: u64, name: &str) -> Self {
-        // FNV-1a over the name, then the generator's own SplitMix64 spreads seed and name over its 256 bits.
+        // FNV-1a over the name, then the generator's own SplitMix64 spreads seed and name over its
+        // 256 bits.
         let name = name.bytes().map(u64::from).fold(FNV_START, fnv);
         Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ name.rotate_left(32)))
     }
 
-    /// Creates a stream determined only by `seed` and `key`, such as a location and a time, regardless of earlier draws.
+    /// Creates a stream determined only by `seed` and `key`, such as a location and a time,
+    /// regardless of earlier draws.
     #[inline(never)]
     pub fn at(seed: u64, key: [u64; 2]) -> Self {
         let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
@@ -44,7 +48,8 @@ impl Rng {
         (self.bits() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
     }
 
-    /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not be 0.
+    /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not
+    /// be 0.
     #[inline]
     pub fn below(&mut self, n: u64) -> u64 {
         assert!(n > 0, "a choice among nothing");

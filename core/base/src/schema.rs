@@ -1,4 +1,5 @@
-//! JSON Schemas of times and policies, whose serialized form differs from their Rust types. The schemas are generated from the tables that deserialization uses.
+//! JSON Schemas of times and policies, whose serialized form differs from their Rust types. The
+//! schemas are generated from the tables that deserialization uses.
 
 use crate::clock::{Duration, Time};
 use crate::order::Gather as _;

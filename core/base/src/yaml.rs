@@ -1,6 +1,10 @@
 //! YAML parsing, into a tree of values with their source positions.
 //!
-//! The parser is an external crate. This module builds a tree from its events under the YAML 1.2 core schema. The tree serves for deserializing, overriding by path, and locating errors that are found later. Its depth and size are bounded, so that a few lines of aliases cannot expand to gigabytes. Tags, merge keys and further documents are errors in a scenario, but allowed in files of other programs ([`documents`]).
+//! The parser is an external crate. This module builds a tree from its events under the YAML 1.2
+//! core schema. The tree serves for deserializing, overriding by path, and locating errors that are
+//! found later. Its depth and size are bounded, so that a few lines of aliases cannot expand to
+//! gigabytes. Tags, merge keys and further documents are errors in a scenario, but allowed in files
+//! of other programs ([`documents`]).
 
 mod block;
 mod de;
@@ -15,7 +19,8 @@ use granit_parser::{Event, Options, Parser, ScalarStyle, Span, StrInput};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
 
-/// A source position. Line and column count from 1, and are 0 for a value that is not from the text.
+/// A source position. Line and column count from 1, and are 0 for a value that is not from the
+/// text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mark {
     pub line: u32,
@@ -58,7 +63,8 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Returns the index of the child that the dotted `path` starts with, and the rest of the path. Keys may contain dots.
+    /// Returns the index of the child that the dotted `path` starts with, and the rest of the path.
+    /// Keys may contain dots.
     pub fn split_path<'p>(&self, path: &'p str) -> Option<(usize, &'p str)> {
         let after = |key: &str| {
             let rest = path.strip_prefix(key)?;
@@ -77,7 +83,8 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Returns the source position of the node at `path`, or of its nearest ancestor that appears in the text.
+    /// Returns the source position of the node at `path`, or of its nearest ancestor that appears
+    /// in the text.
     pub fn mark_at(&self, mut path: &str) -> Mark {
         let mut current = self;
         while let Some((index, rest)) = current.split_path(path) {
@@ -125,7 +132,8 @@ pub fn parse(text: &str) -> Result<Node<'_>, ReadError> {
     Builder::new(text, VALUES_MAX, Dialect::Native).document()
 }
 
-/// Parses like [`parse`], with a value limit that grows with the text. Each value takes at least 2 bytes, unless an alias repeats it.
+/// Parses like [`parse`], with a value limit that grows with the text. Each value takes at least 2
+/// bytes, unless an alias repeats it.
 pub fn parse_long(text: &str) -> Result<Node<'_>, ReadError> {
     Builder::new(
         text,
@@ -140,12 +148,14 @@ pub fn parse_trusted(json: &str) -> Node<'_> {
     Builder::new(json, u32::MAX, Dialect::Native).document().expect("JSON is YAML")
 }
 
-/// Parses every document of a text that another program wrote. Merge keys are applied, and tags are ignored except for `!!str` and Compose's `!reset` and `!override`. Empty documents are omitted.
+/// Parses every document of a text that another program wrote. Merge keys are applied, and tags are
+/// ignored except for `!!str` and Compose's `!reset` and `!override`. Empty documents are omitted.
 pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
     Builder::new(text, VALUES_MAX, Dialect::Foreign).documents()
 }
 
-/// Returns the top-level keys of the first document that has any, up to the first syntax error. They suffice to detect the file's format.
+/// Returns the top-level keys of the first document that has any, up to the first syntax error.
+/// They suffice to detect the file's format.
 pub fn top_keys(text: &str) -> Vec<String> {
     let mut depth = 0;
     let mut is_key = true;
@@ -277,7 +287,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Returns the position of the first indenting tab at or after `line`. The parser only reports the start of the token that the tab interrupts.
+    /// Returns the position of the first indenting tab at or after `line`. The parser only reports
+    /// the start of the token that the tab interrupts.
     fn tab_from(&self, line: u32) -> Option<Mark> {
         let lines = self.text.lines().zip(1..).skip(line.saturating_sub(1) as usize);
         let mut tabs = lines.filter_map(|(text, line)| {
@@ -476,7 +487,8 @@ fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
     }
 }
 
-/// Parses text where a number is expected, accepting numbers that were quoted, have leading zeros, or have `_` between digits.
+/// Parses text where a number is expected, accepting numbers that were quoted, have leading zeros,
+/// or have `_` between digits.
 pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     let text = text.trim().replace('_', "");
     let unpadded = text.trim_start_matches('0');
@@ -488,7 +500,8 @@ pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     .or_else(|| (!text.is_empty() && unpadded.is_empty()).then_some(Value::Unsigned(0)))
 }
 
-/// Parses a plain scalar as a number. `007` is just as likely a name, so it remains text until a number is requested.
+/// Parses a plain scalar as a number. `007` is just as likely a name, so it remains text until a
+/// number is requested.
 fn number<'a>(text: &str) -> Option<Value<'a>> {
     if text.len() > 1 && text.starts_with('0') && text.bytes().all(|digit| digit.is_ascii_digit()) {
         return None;

@@ -45,7 +45,8 @@ pub(super) struct Budget {
     pub rule: Rule,
     /// Whether the budget has `unhealthyPodEvictionPolicy: AlwaysAllow`.
     pub allows_unready: bool,
-    /// Total replicas of the workloads whose pods the budget selects. Pods without a controller do not count.
+    /// Total replicas of the workloads whose pods the budget selects. Pods without a controller do
+    /// not count.
     pub expected_pods: usize,
     /// The name of a selected workload that has no scale subresource: a Job or a DaemonSet.
     pub unscalable_workload: Option<String>,
@@ -53,12 +54,14 @@ pub(super) struct Budget {
     pub healthy_pods: i64,
     /// The `disruptionsAllowed` value in the budget's status, and a message that quotes the status.
     pub reported_status: Option<(i64, String)>,
-    /// Number of evictions that the counts from the input files would allow but the reported status does not.
+    /// Number of evictions that the counts from the input files would allow but the reported status
+    /// does not.
     pub withheld_evictions: i64,
 }
 
 impl Budget {
-    /// Returns whether the disruption controller can evaluate the budget. If the controller expects no pods or fails to count them, the budget allows no disruption.
+    /// Returns whether the disruption controller can evaluate the budget. If the controller expects
+    /// no pods or fails to count them, the budget allows no disruption.
     fn is_computable(&self) -> bool {
         match self.rule {
             Rule::Neither => false,
@@ -67,7 +70,8 @@ impl Budget {
         }
     }
 
-    /// Returns the number of pods that must stay ready. Percentages are rounded up under both rules.
+    /// Returns the number of pods that must stay ready. Percentages are rounded up under both
+    /// rules.
     fn desired_healthy(&self) -> i64 {
         match self.rule {
             Rule::MinAvailable(count) if self.is_computable() => {
@@ -88,7 +92,8 @@ impl Budget {
         }
     }
 
-    /// Caps the allowed disruptions at the value in the reported status. Call this after the pods are counted.
+    /// Caps the allowed disruptions at the value in the reported status. Call this after the pods
+    /// are counted.
     pub fn apply_status(&mut self) {
         self.withheld_evictions = self
             .reported_status

@@ -1,13 +1,16 @@
 //! Optional details that extend or reword a [`Sentence`].
 //!
-//! Phrases are a closed set, which scripts and translations match on. A detail extends a phrase or makes it more precise. Each detail is stored in `Sentence::values` after the phrase's values: first its key, such as `+claim_missing`, and then the detail's values.
+//! Phrases are a closed set, which scripts and translations match on. A detail extends a phrase or
+//! makes it more precise. Each detail is stored in `Sentence::values` after the phrase's values:
+//! first its key, such as `+claim_missing`, and then the detail's values.
 
 use super::sentence::{Sentence, fill};
 use std::fmt;
 
 macro_rules! details {
     ($($key:ident: $english:literal;)*) => {
-        /// An addition to a sentence's phrase. In a detail's template, `{0}` is the text of the sentence so far.
+        /// An addition to a sentence's phrase. In a detail's template, `{0}` is the text of the
+        /// sentence so far.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum Detail { $(#[doc = $english] $key,)* }
@@ -113,14 +116,16 @@ impl Sentence {
         parts.filter_map(|part| Some((Detail::from_key(&part[0])?, &part[1..])))
     }
 
-    /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and `template` returns the translated template of each detail.
+    /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and
+    /// `template` returns the translated template of each detail.
     pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
         self.details().fold(phrase, |text, (detail, values)| {
             Detail::append_to(text, template(detail), values)
         })
     }
 
-    /// Returns whether the sentence depends on something that is missing from the input files or is not simulated. If so, the sentence names it.
+    /// Returns whether the sentence depends on something that is missing from the input files or is
+    /// not simulated. If so, the sentence names it.
     pub fn is_unchecked(&self) -> bool {
         self.details().any(|(detail, _)| detail == Detail::Unchecked)
     }

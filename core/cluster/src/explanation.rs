@@ -1,4 +1,5 @@
-//! Diagnosis of a pending pod. The result is a funnel chart: each row is a scheduler filter, and each bar is a group of nodes that fail the same filter.
+//! Diagnosis of a pending pod. The result is a funnel chart: each row is a scheduler filter, and
+//! each bar is a group of nodes that fail the same filter.
 
 use super::detail::Detail;
 use super::filter::{self, Gate, RejectionGroup, Verdict, join_distinct, topology_noun};
@@ -24,7 +25,8 @@ const ZONES_MAX: usize = 4;
 pub struct Explanation {
     /// The pod, as `namespace/name`.
     pub pod: String,
-    /// Whether the pod has a node or would get one, disregarding anything that `cause` lists as unchecked.
+    /// Whether the pod has a node or would get one, disregarding anything that `cause` lists as
+    /// unchecked.
     pub schedulable: bool,
     /// The node that the pod has or would get.
     pub node: Option<String>,
@@ -34,13 +36,15 @@ pub struct Explanation {
     pub cause: Sentence,
     /// Number of nodes in the cluster.
     pub nodes: usize,
-    /// The filters relevant to the pod, in order, up to the first that leaves no node. Empty if the pod has a node.
+    /// The filters relevant to the pod, in order, up to the first that leaves no node. Empty if the
+    /// pod has a node.
     pub rows: Vec<Row>,
     /// The nodes by zone and by the filter that rules them out.
     pub zones: Vec<Zone>,
     /// Changes that would each let the pod run, least disruptive first.
     pub remedies: Vec<Remedy>,
-    /// The message from the real cluster's scheduler, or from the controller that fails to create the pod.
+    /// The message from the real cluster's scheduler, or from the controller that fails to create
+    /// the pod.
     pub message: Option<String>,
 }
 
@@ -58,7 +62,8 @@ pub struct Row {
 /// The nodes of a zone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Zone {
-    /// The zone's name. Empty for nodes without a zone, and when there are too many zones to show separately.
+    /// The zone's name. Empty for nodes without a zone, and when there are too many zones to show
+    /// separately.
     pub name: String,
     /// The zone's nodes, grouped into bars.
     pub bars: Vec<Bar>,
@@ -73,12 +78,14 @@ pub struct Bar {
     pub replicas: usize,
     /// Number of filter rows that these nodes pass.
     pub passed: usize,
-    /// The property for which the nodes are rejected: a taint, a label value, or the largest free amount.
+    /// The property for which the nodes are rejected: a taint, a label value, or the largest free
+    /// amount.
     pub found: String,
 }
 
 impl Snapshot {
-    /// Explains why the pod `name` is pending. A workload's name resolves to its pending pod, or else to its next pod.
+    /// Explains why the pod `name` is pending. A workload's name resolves to its pending pod, or
+    /// else to its next pod.
     ///
     /// # Errors
     /// Returns an error if `name` matches no pod or is ambiguous.
@@ -181,7 +188,8 @@ impl Snapshot {
         explanation
     }
 
-    /// Returns the reason why `pod` cannot get any node now, and the refusing quota if a quota is the reason.
+    /// Returns the reason why `pod` cannot get any node now, and the refusing quota if a quota is
+    /// the reason.
     fn hold_reason(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
         let Some(workload) =
             pod.workload.map(|index| &self.workloads[index]).filter(|_| self.is_uncreated(pod))
@@ -208,7 +216,8 @@ impl Snapshot {
         )
     }
 
-    /// Returns the node for which `pod` is nominated and the lower-priority pods terminating on it, if there are any.
+    /// Returns the node for which `pod` is nominated and the lower-priority pods terminating on it,
+    /// if there are any.
     pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let node = pod.nominated_node?;
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
@@ -218,7 +227,8 @@ impl Snapshot {
         Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
     }
 
-    /// Returns a sentence if `pod` is waiting for its preemption victims. A nominated pod preempts no further pods while they terminate.
+    /// Returns a sentence if `pod` is waiting for its preemption victims. A nominated pod preempts
+    /// no further pods while they terminate.
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
         let victims = join_distinct(victims.iter().map(|victim| short_key(&victim.name)));

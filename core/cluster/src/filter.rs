@@ -1,4 +1,5 @@
-//! The scheduler's filters (called gates here), and the explanation of an unschedulable pod, which is based on the nodes that pass the most filters.
+//! The scheduler's filters (called gates here), and the explanation of an unschedulable pod, which
+//! is based on the nodes that pass the most filters.
 
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
@@ -10,7 +11,8 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::order::{self, Gather as _};
 
-/// A scheduler filter. Variants follow the scheduler's order, except that `Volume` is next to the other filters that restrict a pod to particular nodes.
+/// A scheduler filter. Variants follow the scheduler's order, except that `Volume` is next to the
+/// other filters that restrict a pod to particular nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gate<'a> {
     Cordon,
@@ -98,7 +100,8 @@ impl Verdict {
     }
 }
 
-/// A group of nodes with identical rejections, which therefore need to be examined only once. A node that lacks a resource forms a group by itself.
+/// A group of nodes with identical rejections, which therefore need to be examined only once. A
+/// node that lacks a resource forms a group by itself.
 pub(super) struct RejectionGroup {
     /// The verdict for the group's first node.
     pub verdict: Verdict,
@@ -131,7 +134,8 @@ pub(super) fn free_amount(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
-/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any node reaches.
+/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any
+/// node reaches.
 pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup]) -> Sentence {
     let failures: Vec<_> =
         groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
@@ -210,7 +214,8 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
     }
 }
 
-/// Explains why the label or volume filter leaves no node: either no node matches, or the matching nodes failed an earlier filter.
+/// Explains why the label or volume filter leaves no node: either no node matches, or the matching
+/// nodes failed an earlier filter.
 fn confinement_sentence(groups: &[RejectionGroup], gate: Gate) -> Sentence {
     let matching = || groups.iter().filter(|group| group.passes(gate));
     let count = node_count(matching());

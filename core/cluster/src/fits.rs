@@ -34,7 +34,8 @@ pub struct Fits {
     pub room: usize,
     /// A sentence that states the count.
     pub summary: Sentence,
-    /// The reason why the next replica does not fit, or `None` if counting stopped at its limit first.
+    /// The reason why the next replica does not fit, or `None` if counting stopped at its limit
+    /// first.
     pub limit: Option<Sentence>,
     /// Number of additional replicas that fit on each node, in descending order.
     pub nodes: Vec<Group>,
@@ -83,7 +84,8 @@ impl Snapshot {
         Ok(self.with_nominated_bound(&pod).fill(&[&pod]))
     }
 
-    /// Schedules each of `pods` once, stopping if one gets no node. The last pod is repeated as often as it fits.
+    /// Schedules each of `pods` once, stopping if one gets no node. The last pod is repeated as
+    /// often as it fits.
     fn fill(&self, pods: &[&Pod]) -> Fits {
         let mut scheduler = self.scheduler.clone();
         let (last, leading) = pods.split_last().expect("there is a pod to ask about");
@@ -125,7 +127,8 @@ impl Snapshot {
         }
     }
 
-    /// Applies quotas to the `capacity` pods that were placed on `node_count` nodes. Returns the resulting count, a summary, and the reason why the next pod does not fit.
+    /// Applies quotas to the `capacity` pods that were placed on `node_count` nodes. Returns the
+    /// resulting count, a summary, and the reason why the next pod does not fit.
     fn limit(
         &self,
         filled_cluster: &Cluster,
@@ -182,7 +185,8 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
         return scheduler.fill(template, DEPENDENT_MAX);
     }
-    // A pod on one node changes nothing for the others, so every order of placing ends with each node full.
+    // A pod on one node changes nothing for the others, so every order of placing ends with each
+    // node full.
     let cluster = scheduler.cluster();
     let slots: Vec<NodeId> = scheduler
         .feasible_nodes(template)

@@ -1,4 +1,6 @@
-//! Analysis of a Kubernetes cluster from the output of `kubectl get -o yaml`: why a pod is pending, what a drain or an outage would cause, how many more pods fit, and which nodes a repacking would free.
+//! Analysis of a Kubernetes cluster from the output of `kubectl get -o yaml`: why a pod is pending,
+//! what a drain or an outage would cause, how many more pods fit, and which nodes a repacking would
+//! free.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_cluster as cluster; }
@@ -10,9 +12,14 @@
 //! # Ok::<(), switchyard::cluster::Refusal>(())
 //! ```
 //!
-//! Every placement is decided by [`switchyard_algorithms::kube`]. A [`Snapshot`] is immutable: each query works on a copy of its scheduler. Results are plain data containing [`Sentence`]s, which the command line prints and the web page translates. The manual lists which fields are read and what is simplified.
+//! Every placement is decided by [`switchyard_algorithms::kube`]. A [`Snapshot`] is immutable: each
+//! query works on a copy of its scheduler. Results are plain data containing [`Sentence`]s, which
+//! the command line prints and the web page translates. The manual lists which fields are read and
+//! what is simplified.
 //!
-//! This crate must not depend on the simulator (`switchyard-world`). Programs use it through the `switchyard` crate, whose documentation gives an overview; this crate alone makes no compatibility promise.
+//! This crate must not depend on the simulator (`switchyard-world`). Programs use it through the
+//! `switchyard` crate, whose documentation gives an overview; this crate alone makes no
+//! compatibility promise.
 
 mod sentence;
 mod detail;

@@ -12,7 +12,8 @@ pub(super) const ZONES: [&str; 2] =
     ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 pub(super) const REGIONS: [&str; 2] =
     ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
-/// The labels in which providers store a node's pool. The last entry is a fallback that treats nodes of one instance type as a pool.
+/// The labels in which providers store a node's pool. The last entry is a fallback that treats
+/// nodes of one instance type as a pool.
 pub(super) const POOLS: [&str; 8] = [
     "karpenter.sh/nodepool",
     "cloud.google.com/gke-nodepool",
@@ -38,7 +39,8 @@ pub(super) fn is_control_plane(node: &Node) -> bool {
     CONTROL_PLANE.iter().any(|key| node.labels.contains_key(*key))
 }
 
-/// Returns whether Kubernetes uses `taint` to report a node condition. Tolerating such a taint does not fix the problem.
+/// Returns whether Kubernetes uses `taint` to report a node condition. Tolerating such a taint does
+/// not fix the problem.
 pub(super) fn is_condition(taint: &Taint) -> bool {
     taint.key.starts_with("node.kubernetes.io/")
 }
@@ -116,7 +118,8 @@ pub(super) fn edit(scheduler: &mut Scheduler, id: NodeId, change: fn(&mut Node))
     scheduler.update_node(id, node).expect("its name and its amounts are the same");
 }
 
-/// Cordons `node`. Like the node controller, this also adds a taint, which spread constraints may honour.
+/// Cordons `node`. Like the node controller, this also adds a taint, which spread constraints may
+/// honour.
 pub(super) fn cordon(node: &mut Node) {
     uncordon(node);
     node.unschedulable = true;

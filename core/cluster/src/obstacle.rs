@@ -1,4 +1,5 @@
-//! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
+//! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port,
+//! the conflicting pod.
 
 use super::detail::Detail;
 use super::filter::{self, Gate, RejectionGroup, Verdict, join_distinct, topology_noun};
@@ -19,7 +20,8 @@ pub(super) struct Obstacles<'a> {
 }
 
 impl Obstacles<'_> {
-    /// Explains why the pod has no node: a summary of all nodes, followed by the specific obstacles on one example node.
+    /// Explains why the pod has no node: a summary of all nodes, followed by the specific obstacles
+    /// on one example node.
     pub fn cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
@@ -54,7 +56,8 @@ impl Obstacles<'_> {
         }
     }
 
-    /// Appends the node with the fewest obstacles, and lists all of them. Nodes that cannot reach a volume rank last, because volumes are hardest to move, while capacity is easiest to free.
+    /// Appends the node with the fewest obstacles, and lists all of them. Nodes that cannot reach a
+    /// volume rank last, because volumes are hardest to move, while capacity is easiest to free.
     pub fn with_nearest_node(&self, sentence: Sentence, verdicts: &[Verdict]) -> Sentence {
         let distance = |verdict: &&Verdict| {
             let is_out_of_reach = verdict
@@ -174,7 +177,8 @@ impl Obstacles<'_> {
         }
     }
 
-    /// Appends the pods in the node's topology domain that have an anti-affinity with this pod, in either direction.
+    /// Appends the pods in the node's topology domain that have an anti-affinity with this pod, in
+    /// either direction.
     fn describe_conflicting_pods(&self, sentence: Sentence, id: NodeId, key: &str) -> Sentence {
         let cluster = self.cluster;
         let pod = self.template();

@@ -72,7 +72,8 @@ pub(super) struct PodFacts {
     /// The names of the template's containers, followed by those of its init containers.
     pub containers: Vec<String>,
     pub mounts: Vec<Mount>,
-    /// Fields and objects that may keep the pod from running, but are missing from the input files or are not simulated.
+    /// Fields and objects that may keep the pod from running, but are missing from the input files
+    /// or are not simulated.
     pub unchecked: Vec<String>,
     /// Objects that are checked for a single pod, but not when several pods share them.
     pub unchecked_if_shared: Vec<String>,
@@ -83,7 +84,8 @@ pub(super) struct PodFacts {
 pub(super) struct Mount {
     pub claim: String,
     pub binding: ClaimBinding,
-    /// The synthetic resource that models the claim, or `None` if the template's node name models it.
+    /// The synthetic resource that models the claim, or `None` if the template's node name models
+    /// it.
     pub resource: Option<String>,
 }
 
@@ -97,7 +99,8 @@ pub(super) enum ClaimBinding {
     Node(String),
 }
 
-/// Returns the base sentence for a pod that is not created; the caller adds the reason as a detail. In machine-readable output, admission appears as a scheduling gate.
+/// Returns the base sentence for a pod that is not created; the caller adds the reason as a detail.
+/// In machine-readable output, admission appears as a scheduling gate.
 pub(super) fn not_created() -> Sentence {
     Phrase::Gated.with(&[&"admission"])
 }
@@ -126,7 +129,8 @@ impl Pod {
         }
     }
 
-    /// Returns the fields and objects that were not checked for this pod when `sharer_count` pods share its claims.
+    /// Returns the fields and objects that were not checked for this pod when `sharer_count` pods
+    /// share its claims.
     pub fn unchecked(&self, sharer_count: usize) -> impl Iterator<Item = &str> {
         let if_shared = self.facts.unchecked_if_shared.iter().filter(move |_| sharer_count > 1);
         self.facts.unchecked.iter().chain(if_shared).map(String::as_str)
@@ -136,7 +140,8 @@ impl Pod {
 /// The strategy by which a workload rolls out a changed pod template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum UpdateStrategy {
-    /// A Deployment's rolling update. `Recreate` is modelled as no surge, with all pods allowed to be unavailable.
+    /// A Deployment's rolling update. `Recreate` is modelled as no surge, with all pods allowed to
+    /// be unavailable.
     Rolling { surge: IntOrPercent, unavailable: IntOrPercent },
     /// A StatefulSet's update, one ordinal at a time.
     ByOrdinal,
@@ -155,10 +160,12 @@ pub(super) struct Workload {
     pub replicas: u32,
     /// The pod that the workload would create next.
     pub next_pod: Pod,
-    /// The StatefulSet pods that follow `next_pod`: one per ordinal that has claims left by an earlier pod, and then one with new claims.
+    /// The StatefulSet pods that follow `next_pod`: one per ordinal that has claims left by an
+    /// earlier pod, and then one with new claims.
     pub later_pods: Vec<Pod>,
     pub update_strategy: UpdateStrategy,
-    /// Whether the policy is `OrderedReady`: a pod is created only when all pods with lower ordinals are ready.
+    /// Whether the policy is `OrderedReady`: a pod is created only when all pods with lower
+    /// ordinals are ready.
     pub is_ordered: bool,
 }
 

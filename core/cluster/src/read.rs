@@ -1,4 +1,5 @@
-//! Reading of cluster dumps. Objects refer to each other across files, so all files are parsed first and the objects are then read kind by kind.
+//! Reading of cluster dumps. Objects refer to each other across files, so all files are parsed
+//! first and the objects are then read kind by kind.
 
 mod admission;
 mod assemble;
@@ -64,7 +65,9 @@ pub struct File {
     pub bytes: Vec<u8>,
 }
 
-/// Returns whether `head`, the start of a file, looks like a dump of a running cluster: it begins with a node, has pods on nodes, or has a `resourceVersion`, which manifests lack. The first 128 kB of a compressed file are enough.
+/// Returns whether `head`, the start of a file, looks like a dump of a running cluster: it begins
+/// with a node, has pods on nodes, or has a `resourceVersion`, which manifests lack. The first 128
+/// kB of a compressed file are enough.
 pub fn is_dump(head: &[u8]) -> bool {
     let head = Incoming::new(head).and_then(|file| file.bytes(0)).unwrap_or_default();
     // Dropping the non-printable bytes makes UTF-16 text look like ASCII.
@@ -105,12 +108,14 @@ impl Snapshot {
     /// Reads a cluster from `files`. If an object appears twice, the later one wins.
     ///
     /// # Errors
-    /// Returns an error if a file is invalid, with the position of the problem, or if the files contain no nodes.
+    /// Returns an error if a file is invalid, with the position of the problem, or if the files
+    /// contain no nodes.
     pub fn read(files: &[File]) -> Result<Self, Refusal> {
         if let [file] = files {
             refuse_foreign(file)?;
         }
-        // A folder may contain other programs' files next to a dump. With several files, a foreign format is therefore reported only for a file that failed to load.
+        // A folder may contain other programs' files next to a dump. With several files, a foreign
+        // format is therefore reported only for a file that failed to load.
         with_items(files, &mut assemble::snapshot).or_else(|error| {
             if let Refusal::File { name, .. } = &error {
                 files.iter().filter(|file| file.name == *name).try_for_each(refuse_foreign)?;
@@ -119,7 +124,9 @@ impl Snapshot {
         })
     }
 
-    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in which the pod's template is registered, and the pod. The manifest may include the claims and classes that the pod refers to.
+    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in
+    /// which the pod's template is registered, and the pod. The manifest may include the claims and
+    /// classes that the pod refers to.
     pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), Refusal> {
         refuse_foreign(manifest)?;
         let mut snapshot = self.clone();
@@ -132,7 +139,8 @@ impl Snapshot {
                 let Some(mut spec) = Owner::from_object(object)?.next_spec(None, ordinal) else {
                     return Ok(None);
                 };
-                // In a pod printed by kubectl, the node name was chosen by the scheduler and is not a constraint.
+                // In a pod printed by kubectl, the node name was chosen by the scheduler and is not
+                // a constraint.
                 spec.pod.node_name.take_if(|_| spec.pod.was_admitted);
                 snapshot.admit_new(&spec).map(Some)
             };
@@ -148,7 +156,8 @@ impl Snapshot {
     }
 }
 
-/// Calls `callback` with the deduplicated objects of the supported kinds. The objects borrow from texts that live only for this call.
+/// Calls `callback` with the deduplicated objects of the supported kinds. The objects borrow from
+/// texts that live only for this call.
 pub(super) fn with_items<T>(
     files: &[File],
     callback: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>,
@@ -196,7 +205,8 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
     Ok(texts)
 }
 
-/// Parses `pruned`, falling back to the full `text`. Pruning can break unusual input, such as an anchor defined in a dropped field.
+/// Parses `pruned`, falling back to the full `text`. Pruning can break unusual input, such as an
+/// anchor defined in a dropped field.
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
     let parse_unpruned =
         || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
@@ -205,7 +215,8 @@ fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, Sc
             .or_else(|| yaml::documents(pruned).ok())
             .map_or_else(parse_unpruned, Ok),
         None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(parse_unpruned, Ok),
-        // Only the YAML parser reports line numbers, and only the JSON parser accepts documents without `---` between them.
+        // Only the YAML parser reports line numbers, and only the JSON parser accepts documents
+        // without `---` between them.
         None => parse_unpruned().or_else(|error| prune::json(text).ok_or(error)),
     }
 }

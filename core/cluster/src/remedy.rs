@@ -1,4 +1,6 @@
-//! The smallest changes that let a pending pod run. Each remedy is derived from the nodes' rejections and confirmed by the scheduler on a copy of the cluster. A change to the pod's template is tested by simulating the whole [`Rollout`] that it causes.
+//! The smallest changes that let a pending pod run. Each remedy is derived from the nodes'
+//! rejections and confirmed by the scheduler on a copy of the cluster. A change to the pod's
+//! template is tested by simulating the whole [`Rollout`] that it causes.
 
 mod new_node;
 
@@ -36,7 +38,8 @@ pub struct Remedy {
     pub node: Option<String>,
 }
 
-/// Returns the remedies for `pod`, ordered by what they affect: the pod alone, one node, the workload's constraints, other pods, and finally cost.
+/// Returns the remedies for `pod`, ordered by what they affect: the pod alone, one node, the
+/// workload's constraints, other pods, and finally cost.
 pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
     let trial =
         Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
@@ -50,7 +53,8 @@ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<R
     remedies.into_iter().flatten().collect()
 }
 
-/// Returns the remedy of raising `quota`, or `None` if another quota limit would also refuse the pod.
+/// Returns the remedy of raising `quota`, or `None` if another quota limit would also refuse the
+/// pod.
 pub(super) fn raise_quota(
     quotas: &[Quota],
     quota: &Quota,
@@ -71,7 +75,8 @@ pub(super) fn raise_quota(
     })
 }
 
-/// Returns the remedy of waiting for a preemption in progress, if the pod fits on its nominated node once the victims are gone.
+/// Returns the remedy of waiting for a preemption in progress, if the pod fits on its nominated
+/// node once the victims are gone.
 pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     let (node, victims) = snapshot.victims(pod)?;
     let mut scheduler = snapshot.scheduler.clone();
@@ -180,7 +185,8 @@ impl<'a> Trial<'a> {
         })
     }
 
-    /// Appends to `sentence` each container's request for `resource`, if there are several, and the pod's overhead.
+    /// Appends to `sentence` each container's request for `resource`, if there are several, and the
+    /// pod's overhead.
     fn itemize(&self, mut sentence: Sentence, resource: &str) -> Sentence {
         let containers = self.template.containers.iter().chain(&self.template.init_containers);
         let share = |(container, name): (&Container, &String)| {
@@ -304,7 +310,8 @@ impl<'a> Trial<'a> {
         })
     }
 
-    /// Returns a scheduler in which the pod's sibling replicas have the highest priority too. Preempting a sibling would only leave that sibling pending.
+    /// Returns a scheduler in which the pod's sibling replicas have the highest priority too.
+    /// Preempting a sibling would only leave that sibling pending.
     fn with_raised_siblings(&self) -> Option<Scheduler> {
         let mut scheduler = self.snapshot.scheduler.clone();
         for id in self.snapshot.replicas(self.pod).filter_map(|sibling| sibling.bound_id) {
@@ -319,7 +326,8 @@ impl<'a> Trial<'a> {
         Some(scheduler)
     }
 
-    /// Returns the remedy of preempting other pods. Preemption chooses the lowest-priority victims, so a single trial at the highest priority reveals the lowest priority that suffices.
+    /// Returns the remedy of preempting other pods. Preemption chooses the lowest-priority victims,
+    /// so a single trial at the highest priority reveals the lowest priority that suffices.
     fn preempt(&self) -> Option<Remedy> {
         let snapshot = self.snapshot;
         let current_priority = self.template.priority;

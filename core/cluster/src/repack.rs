@@ -1,9 +1,10 @@
 //! Repacking (consolidation): the nodes that can be emptied, move by move.
 //!
-//! The least used node is tried first. It is freed if each of its pods may be evicted and passes the filters elsewhere,
-//! the largest pod first, each onto the fullest node. A node that has received a pod stays, so no pod moves twice. A move
-//! begins when the one before is ready, so a budget never has more than one pod missing. This is a heuristic: an optimal
-//! packing may free more.
+//! The least used node is tried first. It is freed if each of its pods may be evicted and passes
+//! the filters elsewhere, the largest pod first, each onto the fullest node. A node that has
+//! received a pod stays, so no pod moves twice. A move begins when the one before is ready, so a
+//! budget never has more than one pod missing. This is a heuristic: an optimal packing may free
+//! more.
 
 use super::budget;
 use super::node;
@@ -52,7 +53,8 @@ pub struct Kept {
 type Blocker<'a> = (Option<&'a Pod>, Sentence);
 
 impl Snapshot {
-    /// Finds the nodes that can be emptied within the disruption budgets, and the moves that empty them.
+    /// Finds the nodes that can be emptied within the disruption budgets, and the moves that empty
+    /// them.
     pub fn repack(&self) -> Repack {
         let weights = vec![(Plugin::NodeResourcesFit, 1)];
         let profile = Profile {
@@ -137,7 +139,8 @@ impl Snapshot {
         Repack { summary: summary.with_unchecked(&unchecked), freed, kept }
     }
 
-    /// Returns the larger of the fractions of the node's CPU and memory that `amount_of` represents, in millionths.
+    /// Returns the larger of the fractions of the node's CPU and memory that `amount_of`
+    /// represents, in millionths.
     fn dominant_share(&self, id: NodeId, amount_of: impl Fn(&str) -> i64) -> u64 {
         let share = |resource| {
             amount_of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64
@@ -176,7 +179,8 @@ impl Snapshot {
         })
     }
 
-    /// Returns the reason why the replacement of an evicted `pod` would not be created or not reach the scheduler.
+    /// Returns the reason why the replacement of an evicted `pod` would not be created or not reach
+    /// the scheduler.
     fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
         let replacement = pod.replacement_pod();
         let mut quotas: Vec<_> = self

@@ -1,6 +1,8 @@
 //! Resources and their amounts.
 //!
-//! The scheduler's filters for host ports and volume zones are modelled as synthetic resources: every node has each port, and nodes that can reach a volume have an effectively unlimited amount of it. Synthetic resource names contain a space, which no real resource name does.
+//! The scheduler's filters for host ports and volume zones are modelled as synthetic resources:
+//! every node has each port, and nodes that can reach a volume have an effectively unlimited amount
+//! of it. Synthetic resource names contain a space, which no real resource name does.
 
 pub use switchyard_import::kubernetes::resource::amount;
 pub(super) use switchyard_import::kubernetes::resource::{format_with_resource, is_bytes};

@@ -1,6 +1,8 @@
 //! Simulation of the rollout caused by a change to a workload's pod template.
 //!
-//! Old pods keep their resources and constraints until the controller may delete them, so a change that lets one pod run can still stall. Time is not modelled: a bound pod is ready at once, and a deleted pod is gone at once.
+//! Old pods keep their resources and constraints until the controller may delete them, so a change
+//! that lets one pod run can still stall. Time is not modelled: a bound pod is ready at once, and a
+//! deleted pod is gone at once.
 
 use super::budget::Budget;
 use super::detail::Detail;
@@ -53,7 +55,9 @@ impl<'a> Rollout<'a> {
         }
     }
 
-    /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect` extended by the side effects, and the first new pod's node. Returns `None` if the number of running pods does not increase.
+    /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect`
+    /// extended by the side effects, and the first new pod's node. Returns `None` if the number of
+    /// running pods does not increase.
     pub fn describe(
         &self,
         change: Sentence,
@@ -73,7 +77,8 @@ impl<'a> Rollout<'a> {
                 unavailable.resolve_floor(self.replicas),
             )?,
             UpdateStrategy::ByOrdinal => match self.by_ordinal() {
-                // The controller waits for a pod that is not ready, even for one of an old revision.
+                // The controller waits for a pod that is not ready, even for one of an old
+                // revision.
                 Some(state) if !self.snapshot.is_uncreated(self.pod) => {
                     (state, change.with_detail(Detail::DeletePending, &[]))
                 }
@@ -103,7 +108,8 @@ impl<'a> Rollout<'a> {
         Some((change, effect, *state.new.first()?))
     }
 
-    /// Simulates a Deployment's rollout with its configured limits, or else with the smallest `maxUnavailable` that is found to work.
+    /// Simulates a Deployment's rollout with its configured limits, or else with the smallest
+    /// `maxUnavailable` that is found to work.
     fn deployment(
         &self,
         change: Sentence,
@@ -138,7 +144,9 @@ impl<'a> Rollout<'a> {
             .then(|| (state, change.with_detail(Detail::Partly, &[&running, &replicas])))
     }
 
-    /// Applies the Deployment controller's two rules until nothing changes: there are at most `surge` extra pods, and an old pod is deleted only if enough old pods and ready new pods remain. Unready old pods are deleted first, then the newest.
+    /// Applies the Deployment controller's two rules until nothing changes: there are at most
+    /// `surge` extra pods, and an old pod is deleted only if enough old pods and ready new pods
+    /// remain. Unready old pods are deleted first, then the newest.
     fn rolling(&self, surge: usize, unavailable: usize) -> State<'_> {
         let mut state = self.begin();
         if !self.snapshot.is_uncreated(self.pod) {
@@ -209,7 +217,8 @@ impl<'a> State<'a> {
         self.new.len() + self.old.iter().filter(|(_, id)| id.is_some()).count()
     }
 
-    /// Creates a pod with the changed template to replace `original`. Returns whether it gets a node.
+    /// Creates a pod with the changed template to replace `original`. Returns whether it gets a
+    /// node.
     fn start(&mut self, original: &Pod) -> bool {
         let mut pod = self.scheduler.cluster().pod_template(original.template).clone();
         let priority = pod.priority;

@@ -1,4 +1,5 @@
-//! Translatable messages. Each is a phrase (a message template) plus its values, so that a translation can reuse the values.
+//! Translatable messages. Each is a phrase (a message template) plus its values, so that a
+//! translation can reuse the values.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -8,7 +9,8 @@ use std::fmt;
 pub struct Sentence {
     /// The message template.
     pub phrase: Phrase,
-    /// The names and amounts for the phrase's placeholders, followed by the encoded [details](Self::details).
+    /// The names and amounts for the phrase's placeholders, followed by the encoded
+    /// [details](Self::details).
     pub values: Vec<String>,
     /// The complete message in English.
     pub text: String,
@@ -27,7 +29,8 @@ impl Phrase {
     }
 }
 
-/// Substitutes `values` into `template`. `{0}` is the first value, and `{0|node|nodes}` selects the singular or plural by that value.
+/// Substitutes `values` into `template`. `{0}` is the first value, and `{0|node|nodes}` selects the
+/// singular or plural by that value.
 pub fn fill(template: &str, values: &[String]) -> String {
     switchyard_text::fill_template(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }

@@ -1,6 +1,9 @@
-//! Export of a cluster for sharing, as a link or as a Kubernetes List in JSON that has only the fields that the analysis uses.
+//! Export of a cluster for sharing, as a link or as a Kubernetes List in JSON that has only the
+//! fields that the analysis uses.
 //!
-//! Anonymised names are numbered in order of appearance. Hashes are not used, because a dictionary of likely names could reverse them. Equal names get equal aliases everywhere, so selectors still match the same objects.
+//! Anonymised names are numbered in order of appearance. Hashes are not used, because a dictionary
+//! of likely names could reverse them. Equal names get equal aliases everywhere, so selectors still
+//! match the same objects.
 
 use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
 use super::pod::PER_POD_LABELS;
@@ -77,7 +80,8 @@ const KNOWN_WORDS: &[&str] = &[
     "node.kubernetes.io/network-unavailable",
     "node.kubernetes.io/out-of-service",
 ];
-/// Maximum length of a number that is not anonymised, so that `Gt` and `Lt` selectors still work. Longer numbers are account and project IDs.
+/// Maximum length of a number that is not anonymised, so that `Gt` and `Lt` selectors still work.
+/// Longer numbers are account and project IDs.
 const DIGITS_MAX: usize = 7;
 
 /// The treatment of names in a shared cluster.
@@ -111,7 +115,8 @@ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
     })
 }
 
-/// Encodes the output of [`shared`] as a URL fragment. Returns `None` if it is too large for a link.
+/// Encodes the output of [`shared`] as a URL fragment. Returns `None` if it is too large for a
+/// link.
 pub fn to_link(list: &str) -> Option<String> {
     let packed =
         (list.len() <= UNPACKED_LIMIT).then(|| compress_to_vec_zlib(list.as_bytes(), 6))?;
@@ -146,7 +151,8 @@ struct Aliases {
 }
 
 impl Aliases {
-    /// Creates descriptive aliases for the names that appear in results, such as `node-3`, `zone-1` and `deployment-12`.
+    /// Creates descriptive aliases for the names that appear in results, such as `node-3`, `zone-1`
+    /// and `deployment-12`.
     fn from_items(items: &[Item]) -> Self {
         let preserved = KNOWN_WORDS
             .iter()
@@ -191,7 +197,8 @@ impl Aliases {
         aliases
     }
 
-    /// Creates aliases that preserve how controllers derive names: pods are named by their ordinals, and claims after their pods.
+    /// Creates aliases that preserve how controllers derive names: pods are named by their
+    /// ordinals, and claims after their pods.
     fn keep_derived_names(&mut self, items: &[Item]) {
         let objects_of_kind = |kind: &'static str| {
             items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object)
@@ -299,7 +306,8 @@ impl Writer {
         }
     }
 
-    /// Writes the fields of a JSON object whose opening brace is already written, and then the closing brace.
+    /// Writes the fields of a JSON object whose opening brace is already written, and then the
+    /// closing brace.
     fn fields(&mut self, map: &Node, shape: Shape, except: &[&str]) {
         let pairs = entries(map).unwrap_or_default();
         for pair in pairs.iter().filter(|pair| !except.contains(&&*pair.key)) {

@@ -1,4 +1,5 @@
-//! The state of a cluster at one point in time, and lookup of its pods, workloads and nodes by name.
+//! The state of a cluster at one point in time, and lookup of its pods, workloads and nodes by
+//! name.
 
 use super::budget::Budget;
 use super::node;
@@ -73,7 +74,8 @@ impl Snapshot {
         self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound_id?)))
     }
 
-    /// Returns the name of each pod that waits for a node, with its template ID in [`Self::scheduler`].
+    /// Returns the name of each pod that waits for a node, with its template ID in
+    /// [`Self::scheduler`].
     pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
         self.pods
             .iter()
@@ -102,7 +104,8 @@ impl Snapshot {
         self.cluster().pods_on(node).iter().map(|pod| &self.pods[pod.0 as usize])
     }
 
-    /// Returns whether `pod` is a workload's next pod, which does not exist yet and is named after the workload.
+    /// Returns whether `pod` is a workload's next pod, which does not exist yet and is named after
+    /// the workload.
     pub(super) fn is_uncreated(&self, pod: &Pod) -> bool {
         pod.workload.is_some_and(|workload| self.workloads[workload].name == pod.name)
     }
@@ -115,7 +118,8 @@ impl Snapshot {
         siblings.filter(|other| other.phase != Phase::Terminating && !self.is_uncreated(other))
     }
 
-    /// Returns the cluster as the scheduler sees it when scheduling `pod`: other pods of equal or higher priority are bound to their nominated nodes.
+    /// Returns the cluster as the scheduler sees it when scheduling `pod`: other pods of equal or
+    /// higher priority are bound to their nominated nodes.
     pub(super) fn with_nominated_bound(&self, pod: &Pod) -> Cow<'_, Self> {
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
         let mut view = Cow::Borrowed(self);
@@ -159,7 +163,8 @@ impl Snapshot {
         )
     }
 
-    /// Finds the nodes that match `targets`, a comma-separated list of node names, `zone=NAME`, `pool=NAME` or `LABEL=VALUE`.
+    /// Finds the nodes that match `targets`, a comma-separated list of node names, `zone=NAME`,
+    /// `pool=NAME` or `LABEL=VALUE`.
     pub(super) fn find_nodes(&self, targets: &str) -> Result<Vec<NodeId>, Sentence> {
         let matches_target = |target: &str, node: &Node| match target.split_once('=') {
             Some((key, value)) if node.labels.get(key).is_some_and(|label| label == value) => true,
@@ -185,7 +190,8 @@ impl Snapshot {
     }
 }
 
-/// Returns the index of the only name that matches `query`, in which the namespace and the kind may be omitted.
+/// Returns the index of the only name that matches `query`, in which the namespace and the kind may
+/// be omitted.
 fn find(names: &[&str], query: &str, not_found_phrase: Phrase) -> Result<usize, Sentence> {
     if let Some(index) = names.iter().position(|name| *name == query) {
         return Ok(index);

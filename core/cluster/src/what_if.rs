@@ -1,4 +1,6 @@
-//! What-if analysis of a drain, an outage, an upgrade or a change of replicas: which pods move where, which do not, and how long it takes. [`run`] simulates the controllers and the scheduler; [`queue`] holds the pods that wait for a node.
+//! What-if analysis of a drain, an outage, an upgrade or a change of replicas: which pods move
+//! where, which do not, and how long it takes. [`run`] simulates the controllers and the scheduler;
+//! [`queue`] holds the pods that wait for a node.
 
 mod queue;
 mod run;
@@ -13,7 +15,8 @@ use serde::{Deserialize, Serialize};
 /// Maximum number of pods that scaling may add.
 const ADDED_MAX: u32 = 10_000;
 
-/// A hypothetical change to a cluster. Nodes are specified by name, or as `zone=NAME`, `pool=NAME` or `LABEL=VALUE`.
+/// A hypothetical change to a cluster. Nodes are specified by name, or as `zone=NAME`, `pool=NAME`
+/// or `LABEL=VALUE`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Change {
     /// The nodes are cordoned together, and their pods are evicted within the disruption budgets.
@@ -39,11 +42,13 @@ pub struct WhatIf {
     pub setbacks: Vec<Setback>,
     /// The workloads that are without a ready pod for a while.
     pub outages: Vec<Sentence>,
-    /// The number of ready pods over time, as `(time, count)`: the initial count, then one entry for each time it changes.
+    /// The number of ready pods over time, as `(time, count)`: the initial count, then one entry
+    /// for each time it changes.
     pub ready: Vec<(u64, usize)>,
 }
 
-/// The placement of a pod on a node. A replacement pod is listed under the name of the pod that it replaces.
+/// The placement of a pod on a node. A replacement pod is listed under the name of the pod that it
+/// replaces.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Move {
     /// The pod, as `namespace/name`.
@@ -89,7 +94,8 @@ impl Snapshot {
     /// Simulates `change` and returns its consequences.
     ///
     /// # Errors
-    /// Returns an error if `change` names unknown nodes or an unknown workload, scales a DaemonSet, or adds too many replicas.
+    /// Returns an error if `change` names unknown nodes or an unknown workload, scales a DaemonSet,
+    /// or adds too many replicas.
     pub fn what_if(&self, change: &Change) -> Result<WhatIf, Refusal> {
         let mut run = Run::new(self);
         let mut progress = None;
@@ -154,7 +160,8 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
     sentences
 }
 
-/// Returns the summary's closing sentence. It reports full success only if no workload was down, no pod returned to a drained node, and nothing was left unchecked.
+/// Returns the summary's closing sentence. It reports full success only if no workload was down, no
+/// pod returned to a drained node, and nothing was left unchecked.
 fn conclusion(result: &WhatIf, Caveats { unchecked, returned_pods }: &Caveats) -> Sentence {
     let mut sentence = Phrase::WellAfter.with(&[&span(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned_pods.is_empty()) {

@@ -1,13 +1,18 @@
 //! Enums over all protocols, so that a simulation can hold a replica of any protocol as one type.
 //!
-//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which delegates to the replica inside. Only its `Host` is compiled for each protocol. Messages, timers, writes and decision reasons are enums too, so that all of them stay typed and can be compared. `protocols!` generates these types from the list of protocols.
+//! The simulation is written against `Protocol` and compiled once, for [`AnyReplica`], which
+//! delegates to the replica inside. Only its `Host` is compiled for each protocol. Messages,
+//! timers, writes and decision reasons are enums too, so that all of them stay typed and can be
+//! compared. `protocols!` generates these types from the list of protocols.
 //!
-//! A trace is hashed event by event, and the hash includes a protocol's index in that list, so the list may only be appended to.
+//! A trace is hashed event by event, and the hash includes a protocol's index in that list, so the
+//! list may only be appended to.
 
 use super::Purpose;
 use serde::{Serialize, Serializer};
 
-/// The kind of a message between replicas, identified by its protocol and its index within that protocol.
+/// The kind of a message between replicas, identified by its protocol and its index within that
+/// protocol.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageName {
     /// The protocol's index in the list of protocols.
@@ -64,7 +69,9 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
-/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the replica type in `module`, which must also define `Params`, `Timer`, `Why`, `Message`, `ENTRY` and `PROFILE`.
+/// Generates the `Any*` enums, with one variant per protocol. In each `Name(module)`, `Name` is the
+/// replica type in `module`, which must also define `Params`, `Timer`, `Why`, `Message`, `ENTRY`
+/// and `PROFILE`.
 macro_rules! protocols {
     ($($Name:ident($module:ident)),+ $(,)?) => {
         /// A replica of any protocol.
@@ -126,7 +133,8 @@ macro_rules! protocols {
             $($Name($module::Why)),+
         }
 
-        // Equivalent to the derived implementation, except that each protocol's code is not inlined.
+        // Equivalent to the derived implementation, except that each protocol's code is not
+        // inlined.
         impl std::hash::Hash for AnyNote {
             fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
                 std::mem::discriminant(self).hash(state);
@@ -168,7 +176,8 @@ macro_rules! protocols {
         /// The human-readable description of each protocol.
         const PROFILES: &[Profile] = &[$($module::PROFILE),+];
 
-        /// The term numbering of each element of [`ENTRIES`]. Stored apart from the profiles, whose texts a run does not need.
+        /// The term numbering of each element of [`ENTRIES`]. Stored apart from the profiles, whose
+        /// texts a run does not need.
         const NUMBERINGS: &[Numbering] = &[Numbering::FromOne, $($module::PROFILE.numbering),+];
 
         impl AnyNote {
@@ -259,7 +268,8 @@ macro_rules! protocols {
                 }
             }
 
-            /// Returns whether this reply grants or refuses a request, or `None` if the message is no such reply.
+            /// Returns whether this reply grants or refuses a request, or `None` if the message is
+            /// no such reply.
             pub fn grants(&self) -> Option<bool> {
                 match self {
                     $(Self::$Name(message) => message.grants()),+
@@ -331,7 +341,8 @@ macro_rules! protocols {
             }
         }
 
-        // All replicas of a cluster run the same protocol, so a message, timer or storage of another protocol never occurs.
+        // All replicas of a cluster run the same protocol, so a message, timer or storage of
+        // another protocol never occurs.
         impl<C: Value, S: Value> Protocol for AnyReplica<C, S> {
             type Command = C;
             type Snapshot = S;

@@ -5,7 +5,8 @@ use serde::{Serialize, Serializer};
 use std::fmt;
 use switchyard_base::ids::ReplicaId;
 
-/// A Paxos ballot number: a round and a replica, compared in this order and written `2.3` for round 2 of replica n3. The default is below all ballots.
+/// A Paxos ballot number: a round and a replica, compared in this order and written `2.3` for round
+/// 2 of replica n3. The default is below all ballots.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Ballot(#[cfg_attr(feature = "schema", schemars(with = "String"))] pub Term);

@@ -1,4 +1,5 @@
-//! Parameters shared, under the same keys, by the protocols that use majorities and a leader timeout.
+//! Parameters shared, under the same keys, by the protocols that use majorities and a leader
+//! timeout.
 
 use super::table::{count_param, duration_param, nodes};
 use super::{AnyParams, Outbox, Plan, Protocol, Reads};
@@ -39,7 +40,8 @@ pub(super) const fn reads(default: Reads) -> Param {
     }
 }
 
-/// Returns the plan for replicas that run with `params`, and takes the settings of their host from `values`.
+/// Returns the plan for replicas that run with `params`, and takes the settings of their host from
+/// `values`.
 pub(super) fn replica_plan(values: KeyedValues<'_>, params: AnyParams) -> Box<Plan> {
     Box::new(Plan::Replicas {
         nodes: values.integer("nodes") as u8,

@@ -19,7 +19,8 @@ pub enum Effect<P: Protocol> {
         /// The message to send.
         message: P::Message,
     },
-    /// Call [`Protocol::on_timer`] after a delay drawn uniformly from `min..=max`. Replaces a pending `timer`.
+    /// Call [`Protocol::on_timer`] after a delay drawn uniformly from `min..=max`. Replaces a
+    /// pending `timer`.
     SetTimer {
         /// The timer to set.
         timer: P::Timer,
@@ -30,26 +31,30 @@ pub enum Effect<P: Protocol> {
     },
     /// Cancel the timer if it is pending.
     CancelTimer(P::Timer),
-    /// Apply committed entries to the state machine, in order. Each entry is delivered once between two starts of the replica.
+    /// Apply committed entries to the state machine, in order. Each entry is delivered once between
+    /// two starts of the replica.
     Apply {
         /// The log index of the first entry.
         first: Index,
         /// The entries, including no-ops and membership changes.
         entries: Entries<P::Command>,
     },
-    /// Start acting as the leader: this replica leads in `term`, and everything that earlier leaders may have committed is applied.
+    /// Start acting as the leader: this replica leads in `term`, and everything that earlier
+    /// leaders may have committed is applied.
     Lead {
         /// The term in which the replica leads.
         term: Term,
     },
-    /// Replace the state machine's state with a snapshot that covers all entries up to and including `index`.
+    /// Replace the state machine's state with a snapshot that covers all entries up to and
+    /// including `index`.
     Restore {
         /// The last entry that the state contains.
         index: Index,
         /// The state.
         state: P::Snapshot,
     },
-    /// The log has grown long: answer, when convenient, with [`super::Request::Snapshot`] for the state after `index`.
+    /// The log has grown long: answer, when convenient, with [`super::Request::Snapshot`] for the
+    /// state after `index`.
     TakeSnapshot {
         /// The last entry applied.
         index: Index,
@@ -77,7 +82,8 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
     }
 }
 
-/// A buffer that collects the effects of handlers. One outbox can serve many handlers and replicas, which reuses its allocation.
+/// A buffer that collects the effects of handlers. One outbox can serve many handlers and replicas,
+/// which reuses its allocation.
 #[derive(Clone, Debug)]
 pub struct Outbox<P: Protocol> {
     effects: Vec<Effect<P>>,
@@ -99,7 +105,8 @@ impl<P: Protocol> Outbox<P> {
         Self { keeps_notes: false, ..Self::default() }
     }
 
-    /// Creates an outbox that keeps only messages and responses. It suits in-memory replicas whose host has no clock and reads their logs directly.
+    /// Creates an outbox that keeps only messages and responses. It suits in-memory replicas whose
+    /// host has no clock and reads their logs directly.
     pub fn messages_only() -> Self {
         Self { keeps_notes: false, keeps_all: false, ..Self::default() }
     }
@@ -126,7 +133,8 @@ impl<P: Protocol> Outbox<P> {
         self.keeps_all = other.keeps_all;
     }
 
-    /// Returns `false` if only messages and responses are kept, so that the caller can skip building other effects.
+    /// Returns `false` if only messages and responses are kept, so that the caller can skip
+    /// building other effects.
     #[inline]
     pub fn keeps_all_effects(&self) -> bool {
         self.keeps_all
@@ -142,7 +150,8 @@ impl<P: Protocol> Outbox<P> {
         self.effects.drain(..)
     }
 
-    /// Removes and returns the messages that need not wait for pending writes. See [`Protocol::release_early`].
+    /// Removes and returns the messages that need not wait for pending writes. See
+    /// [`Protocol::release_early`].
     pub fn take_early_messages(
         &mut self,
         durable: &P::Storage,
@@ -183,7 +192,8 @@ impl<P: Protocol> Outbox<P> {
         self.persist_with(|| write);
     }
 
-    /// Asks for the result of `write` to be made durable. The write is constructed in place, and only if this outbox keeps writes.
+    /// Asks for the result of `write` to be made durable. The write is constructed in place, and
+    /// only if this outbox keeps writes.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
         if self.keeps_all {
@@ -197,7 +207,8 @@ impl<P: Protocol> Outbox<P> {
         self.push_with(|| Effect::Send { to, message });
     }
 
-    /// Sends the result of `message`, constructing it in place, which is cheaper than moving it into the outbox.
+    /// Sends the result of `message`, constructing it in place, which is cheaper than moving it
+    /// into the outbox.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
         self.push_with(|| Effect::Send { to, message: message() });
@@ -261,10 +272,12 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and not copied.
+    /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and
+    /// not copied.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn push_with(&mut self, effect: impl FnOnce() -> Effect<P>) {
-        // The loop proves to the compiler that there is spare capacity, so it drops the check in `push`.
+        // The loop proves to the compiler that there is spare capacity, so it drops the check in
+        // `push`.
         while self.effects.len() == self.effects.capacity() {
             self.effects.reserve(1);
         }

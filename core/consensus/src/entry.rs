@@ -13,9 +13,11 @@ use std::sync::Arc;
 pub struct Stamp {
     /// The client's session.
     pub session: SessionId,
-    /// The command's serial number in its session, counted from 1; 0 for commands that may be applied twice.
+    /// The command's serial number in its session, counted from 1; 0 for commands that may be
+    /// applied twice.
     pub serial: u32,
-    /// The lowest serial number for which the client still awaits a reply. All lower ones have been answered.
+    /// The lowest serial number for which the client still awaits a reply. All lower ones have been
+    /// answered.
     pub unanswered: u32,
 }
 
@@ -54,7 +56,9 @@ impl<C> Entry<C> {
     }
 }
 
-/// Consecutive entries that logs and messages share. Several entries are reference-counted, so cloning or slicing copies none. A single entry is stored inline and cloned, which for small commands costs less than sharing it; make large commands cheap to clone.
+/// Consecutive entries that logs and messages share. Several entries are reference-counted, so
+/// cloning or slicing copies none. A single entry is stored inline and cloned, which for small
+/// commands costs less than sharing it; make large commands cheap to clone.
 #[derive(Clone)]
 pub struct Entries<C>(Repr<C>);
 
@@ -72,7 +76,8 @@ enum Repr<C> {
     },
 }
 
-/// Commands that are proposed together. They are already stored as log entries, whose term the leader fills in.
+/// Commands that are proposed together. They are already stored as log entries, whose term the
+/// leader fills in.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Batch<C>(Arc<[Entry<C>]>);
 
@@ -113,7 +118,8 @@ impl<C> Entries<C> {
         }
     }
 
-    /// Returns the common term of the entries, if it is known without a scan that all are commands of one term.
+    /// Returns the common term of the entries, if it is known without a scan that all are commands
+    /// of one term.
     #[inline]
     pub fn commands_term(&self) -> Option<Term> {
         match &self.0 {

@@ -29,7 +29,8 @@ impl Group {
         replicas.len() >= quorum::majority(self.all.len())
     }
 
-    /// Returns the tally of an election in which `granted` have voted yes and all other members are pending.
+    /// Returns the tally of an election in which `granted` have voted yes and all other members are
+    /// pending.
     pub fn votes(self, granted: ReplicaSet) -> Votes {
         Votes { granted, refused: ReplicaSet::EMPTY, pending: self.all.difference(granted) }
     }
@@ -44,7 +45,8 @@ impl Acks {
         self.0[replica.index()]
     }
 
-    /// Records that `replica` has acknowledged `index`. A late acknowledgement never lowers the recorded index.
+    /// Records that `replica` has acknowledged `index`. A late acknowledgement never lowers the
+    /// recorded index.
     pub fn raise(&mut self, replica: ReplicaId, index: Index) {
         self.0[replica.index()] = self.get(replica).max(index);
     }

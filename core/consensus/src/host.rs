@@ -1,9 +1,11 @@
-//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol inside `AnyReplica`.
+//! Traits that let a host, the code that drives a replica, be monomorphized for each protocol
+//! inside `AnyReplica`.
 
 use super::{Effect, Outbox, Protocol};
 use std::hash::{Hash, Hasher};
 
-/// A protocol whose effects convert into those of `AnyReplica`: a concrete protocol, or `AnyReplica` itself.
+/// A protocol whose effects convert into those of `AnyReplica`: a concrete protocol, or
+/// `AnyReplica` itself.
 #[allow(missing_docs)]
 pub trait IntoAny: Protocol {
     /// The enum of all protocols with the same command and snapshot types.
@@ -41,7 +43,8 @@ pub trait Member: IntoAny {
     fn hosted(any: &mut Self::Any) -> Option<&mut Hosted<Self>>;
 }
 
-/// A host that is compiled for each protocol of the enum `A`. It gets effects in the protocol's own types, without a copy, and queries the replica without a `match` on the protocol.
+/// A host that is compiled for each protocol of the enum `A`. It gets effects in the protocol's own
+/// types, without a copy, and queries the replica without a `match` on the protocol.
 pub trait Host<A: Protocol> {
     /// Calls `handler` on the replica, if it runs `P`, and performs the effects.
     fn step<P>(self, handler: impl FnOnce(&mut P, &mut Outbox<P>))
@@ -54,7 +57,8 @@ pub trait Host<A: Protocol> {
 pub struct Hosted<P: Protocol> {
     /// The replica's protocol state.
     pub replica: P,
-    /// The outbox; `None` before the first step and while a host has taken it. Invariant: empty between steps.
+    /// The outbox; `None` before the first step and while a host has taken it. Invariant: empty
+    /// between steps.
     pub out: Option<Box<Outbox<P>>>,
 }
 
@@ -70,7 +74,8 @@ impl<P: Protocol + Hash> Hash for Hosted<P> {
     }
 }
 
-/// Calls `work` without inlining it. A run uses only one protocol, so this keeps the code of the others off its hot path.
+/// Calls `work` without inlining it. A run uses only one protocol, so this keeps the code of the
+/// others off its hot path.
 #[inline(never)]
 pub(super) fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
     work()
@@ -85,7 +90,8 @@ impl<P: Member> Hosted<P> {
         Self { replica, out: None }
     }
 
-    /// Calls `handler` and forwards its effects to `out`. Never inlined, for the same reason as [`out_of_line`].
+    /// Calls `handler` and forwards its effects to `out`. Never inlined, for the same reason as
+    /// [`out_of_line`].
     #[inline(never)]
     pub(super) fn call(
         &mut self,

@@ -13,9 +13,11 @@ pub enum Invariant {
     ElectionSafety,
     /// A leader never overwrites or truncates its own log (Raft, figure 3).
     LeaderAppendOnly,
-    /// Two logs with an entry of the same index and term are identical up to that entry (Raft, figure 3).
+    /// Two logs with an entry of the same index and term are identical up to that entry (Raft,
+    /// figure 3).
     LogMatching,
-    /// An entry committed in a term is in the logs of the leaders of all later terms (Raft, figure 3).
+    /// An entry committed in a term is in the logs of the leaders of all later terms (Raft, figure
+    /// 3).
     LeaderCompleteness,
     /// No two replicas apply different entries at the same index (Raft, figure 3).
     StateMachineSafety,

@@ -1,4 +1,5 @@
-//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message (`Suffix`), and in a replica that applies it (`Executor`).
+//! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message
+//! (`Suffix`), and in a replica that applies it (`Executor`).
 
 use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, Stored, Term, Value};
 use switchyard_base::ids::ReplicaId;
@@ -97,7 +98,8 @@ impl<C: Value, S: Value> Journal<C, S> {
 #[doc(hidden)]
 pub struct Executor<C, S> {
     journal: Journal<C, S>,
-    /// The commit index. Invariant: it only grows, and is an index in the log or the log's base index.
+    /// The commit index. Invariant: it only grows, and is an index in the log or the log's base
+    /// index.
     commit: Index,
     snapshot_entries: u64,
 }
@@ -152,7 +154,8 @@ impl<C: Value, S: Value> Executor<C, S> {
         self.journal.log.append(self.last(), entries);
     }
 
-    /// Replaces the tail of the log with `suffix`, and returns the edit to persist. Applied entries are kept. `suffix` must have a checkpoint or begin within this log.
+    /// Replaces the tail of the log with `suffix`, and returns the edit to persist. Applied entries
+    /// are kept. `suffix` must have a checkpoint or begin within this log.
     pub fn replace<P: Protocol<Snapshot = S>>(
         &mut self,
         mut suffix: Box<Suffix<C, S>>,
@@ -169,7 +172,8 @@ impl<C: Value, S: Value> Executor<C, S> {
         Edit::Replace(suffix)
     }
 
-    /// Commits and applies entries up to `index` or the end of the log. Returns whether the commit index advanced.
+    /// Commits and applies entries up to `index` or the end of the log. Returns whether the commit
+    /// index advanced.
     pub fn execute<P: Protocol<Command = C>>(&mut self, index: Index, out: &mut Outbox<P>) -> bool {
         let index = index.min(self.last());
         if index <= self.commit {
@@ -188,7 +192,8 @@ impl<C: Value, S: Value> Executor<C, S> {
         true
     }
 
-    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns the edit to persist.
+    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns
+    /// the edit to persist.
     pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
         let term = self
             .log()

@@ -1,6 +1,11 @@
-//! Consensus protocols and their common interface. The replicas of a protocol agree on one log of commands.
+//! Consensus protocols and their common interface. The replicas of a protocol agree on one log of
+//! commands.
 //!
-//! A [`Protocol`] is a sans-IO state machine. The host (a simulation, a test, a benchmark) passes it messages, due timers and requests, and then performs the [`Effect`]s in the [`Outbox`]. This crate has no clock, network, randomness or disk: a timer is a range from which the host draws a delay, a message is a value, and state that must survive a crash is emitted as [`Effect::Persist`].
+//! A [`Protocol`] is a sans-IO state machine. The host (a simulation, a test, a benchmark) passes
+//! it messages, due timers and requests, and then performs the [`Effect`]s in the [`Outbox`]. This
+//! crate has no clock, network, randomness or disk: a timer is a range from which the host draws a
+//! delay, a message is a value, and state that must survive a crash is emitted as
+//! [`Effect::Persist`].
 //!
 //! # The host's contract
 //!
@@ -8,64 +13,84 @@
 //!
 //! **Storage**
 //!
-//! 1. All [`Effect::Persist`] of a handler are durable before any other effect of it is seen by anyone. A host with
-//!    a slow disk may call further handlers meanwhile, if it holds back their effects too and releases them in order.
-//!    The only exception is a message that [`Protocol::release_early`] accepts.
-//! 2. Each write is atomic, and writes become durable in order. [`Protocol::write`] folds them into the storage.
-//! 3. A crash forgets the protocol value and every effect that was held back; [`Protocol::start`] with what was durable
-//!    is both the first start and the restart. A first start only writes and sets timers. Every start gets the same id and
-//!    the same initial membership.
-//! 4. A replica whose storage is lost or damaged must not start again under its old id, because it has forgotten its
-//!    promises. A protocol with [`Abilities::volatile_log`] loses its log when a majority is down at once, so Viewstamped
-//!    Replication needs the parameter `disk` to be durable.
+//! 1. All [`Effect::Persist`] of a handler are durable before any other effect of it is seen by
+//!    anyone. A host with a slow disk may call further handlers meanwhile, if it holds back their
+//!    effects too and releases them in order. The only exception is a message that
+//!    [`Protocol::release_early`] accepts.
+//! 2. Each write is atomic, and writes become durable in order. [`Protocol::write`] folds them into
+//!    the storage.
+//! 3. A crash forgets the protocol value and every effect that was held back; [`Protocol::start`]
+//!    with what was durable is both the first start and the restart. A first start only writes and
+//!    sets timers. Every start gets the same id and the same initial membership.
+//! 4. A replica whose storage is lost or damaged must not start again under its old id, because it
+//!    has forgotten its promises. A protocol with [`Abilities::volatile_log`] loses its log when a
+//!    majority is down at once, so Viewstamped Replication needs the parameter `disk` to be
+//!    durable.
 //!
 //! **Timers**
 //!
-//! 1. [`Effect::SetTimer`] replaces a pending timer of the same name; the host draws the delay evenly from the range.
-//!    The delay counts from a moment after the handler's input arrived and before its messages leave.
+//! 1. [`Effect::SetTimer`] replaces a pending timer of the same name; the host draws the delay
+//!    evenly from the range. The delay counts from a moment after the handler's input arrived and
+//!    before its messages leave.
 //! 2. A timer never fires early. Most timers may fire late, which only delays progress.
-//! 3. **Due lease timers fire before a read.** A replica has no other way to learn that its lease has ended. After a
-//!    request or a message arrives, the host reads its clock and fires every due timer of the kind [`Alarm::Expiry`]
-//!    before it calls the handler. Messages count because they can carry a follower's read.
-//! 4. Leases need a monotonic clock that keeps running while the process is paused, and whose rate is within
-//!    [`Plan::drift_allowed_ppm`].
+//! 3. **Due lease timers fire before a read.** A replica has no other way to learn that its lease
+//!    has ended. After a request or a message arrives, the host reads its clock and fires every due
+//!    timer of the kind [`Alarm::Expiry`] before it calls the handler. Messages count because they
+//!    can carry a follower's read.
+//! 4. Leases need a monotonic clock that keeps running while the process is paused, and whose rate
+//!    is within [`Plan::drift_allowed_ppm`].
 //!
 //! **Messages**
 //!
-//! 1. Messages may be lost, doubled, delayed and reordered. They are not forged or altered, and they come from replicas
-//!    of the same cluster.
-//! 2. Zab and primary-backup have [`Abilities::ordered_links`]. For them, the host delivers the messages from one
-//!    replica to another in order and at most once, and retransmits lost ones. A partition or a crash may still lose
-//!    messages, as a broken connection does.
+//! 1. Messages may be lost, doubled, delayed and reordered. They are not forged or altered, and
+//!    they come from replicas of the same cluster.
+//! 2. Zab and primary-backup have [`Abilities::ordered_links`]. For them, the host delivers the
+//!    messages from one replica to another in order and at most once, and retransmits lost ones. A
+//!    partition or a crash may still lose messages, as a broken connection does.
 //!
 //! **Requests and the state machine**
 //!
-//! 1. The host performs effects in order. The state machine is empty at each start, is deterministic, and changes only
-//!    by [`Effect::Restore`] and [`Effect::Apply`]. The log grows until the host answers [`Effect::TakeSnapshot`].
-//! 2. [`Response::Proposed`] does not acknowledge a write. The host answers its client when the command is applied.
-//!    A command that is proposed twice is applied twice, unless the state machine filters it with [`Sessions`].
+//! 1. The host performs effects in order. The state machine is empty at each start, is
+//!    deterministic, and changes only by [`Effect::Restore`] and [`Effect::Apply`]. The log grows
+//!    until the host answers [`Effect::TakeSnapshot`].
+//! 2. [`Response::Proposed`] does not acknowledge a write. The host answers its client when the
+//!    command is applied. A command that is proposed twice is applied twice, unless the state
+//!    machine filters it with [`Sessions`].
 //! 3. The host answers a read from its state machine when it gets [`Response::ReadAt`].
-//! 4. **Read ids differ across restarts.** The leader's answer to a follower's read can arrive after the follower has
-//!    restarted. If a new read had the same [`RequestId`], it would take the old index and return a stale value. A durable
-//!    count of starts in the high bits of each id prevents this.
-//! 5. A read may get no response or several, and a proposal may never be applied. The host times requests out, and
-//!    ignores responses to requests that it does not know.
+//! 4. **Read ids differ across restarts.** The leader's answer to a follower's read can arrive
+//!    after the follower has restarted. If a new read had the same [`RequestId`], it would take the
+//!    old index and return a stale value. A durable count of starts in the high bits of each id
+//!    prevents this.
+//! 5. A read may get no response or several, and a proposal may never be applied. The host times
+//!    requests out, and ignores responses to requests that it does not know.
 //!
-//! With the feature `serde`, every protocol's messages, writes and storage implement `Serialize` and `Deserialize`. The
-//! crate `switchyard` calls this feature `consensus-serde`.
+//! With the feature `serde`, every protocol's messages, writes and storage implement `Serialize`
+//! and `Deserialize`. The crate `switchyard` calls this feature `consensus-serde`.
 //!
 //! # Guarantees
 //!
 //! The host may rely on the following with every protocol:
 //!
-//! 1. A leader may act from [`Effect::Lead`] on, which comes after everything that earlier leaders may have committed is applied. No log entry marks this point, because not every protocol writes one.
-//! 2. A log index and the term of its entry identify one proposal for ever. A protocol whose later leaders propose an old value again keeps the term of the first proposal, so the proposal keeps its identity.
-//! 3. [`Status`] and the other shared types have the same meaning in every protocol. [`ReplicaView`] is the state that every replica exposes, and [`Details`] lists its fields under their protocol-specific names.
-//! 4. Traces are compared by their hashes, so reason variants, message kinds and protocols are only ever appended.
+//! 1. A leader may act from [`Effect::Lead`] on, which comes after everything that earlier leaders
+//!    may have committed is applied. No log entry marks this point, because not every protocol
+//!    writes one.
+//! 2. A log index and the term of its entry identify one proposal for ever. A protocol whose later
+//!    leaders propose an old value again keeps the term of the first proposal, so the proposal
+//!    keeps its identity.
+//! 3. [`Status`] and the other shared types have the same meaning in every protocol.
+//!    [`ReplicaView`] is the state that every replica exposes, and [`Details`] lists its fields
+//!    under their protocol-specific names.
+//! 4. Traces are compared by their hashes, so reason variants, message kinds and protocols are only
+//!    ever appended.
 //!
-//! A protocol is a module with its replica type, `Params`, `Timer`, `Message`, `Why` (the reasons for its decisions), `ENTRY` and `PROFILE`, registered in this file by a `mod` line and a line in `protocols!`. It may build on `log`, `ballot`, `common` (parameters), `group` (majorities), `journal` (checkpoints, applying) and `serve` (requests).
+//! A protocol is a module with its replica type, `Params`, `Timer`, `Message`, `Why` (the reasons
+//! for its decisions), `ENTRY` and `PROFILE`, registered in this file by a `mod` line and a line in
+//! `protocols!`. It may build on `log`, `ballot`, `common` (parameters), `group` (majorities),
+//! `journal` (checkpoints, applying) and `serve` (requests).
 //!
-//! The crate must not depend on a clock, a network, a disk or the scheduler. Programs use it through the crate `switchyard`, whose documentation gives an overview of all crates; on its own it promises no compatibility.
+//! The crate must not depend on a clock, a network, a disk or the scheduler. Programs use it
+//! through the crate `switchyard`, whose documentation gives an overview of all crates; on its own
+//! it promises no compatibility.
 
 pub mod quorum;
 pub mod raft;
@@ -138,7 +163,8 @@ any::protocols! {
     PrimaryBackup(primary_backup),
 }
 
-/// A term (or ballot, epoch, view): it has at most one leader. It is counted from 1; 0 is before the first election.
+/// A term (or ballot, epoch, view): it has at most one leader. It is counted from 1; 0 is before
+/// the first election.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -214,8 +240,8 @@ pub struct Boot<P: Protocol> {
     pub id: ReplicaId,
     /// The protocol's parameters, normally the same for all replicas.
     pub params: P::Params,
-    /// The members before the first change of membership. A replica that joins later starts with an empty set and
-    /// learns the members from the leader.
+    /// The members before the first change of membership. A replica that joins later starts with an
+    /// empty set and learns the members from the leader.
     pub membership: Membership,
     /// The state that was durable when the replica stopped; the default on the first start.
     pub storage: P::Storage,
@@ -243,7 +269,9 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Starts or restarts a replica.
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self;
 
-    /// Enables a deliberate protocol bug that [`Self::Params`] cannot express, because a released struct cannot gain fields. The host calls this after each start with the value of the parameter [`MISTAKE`]; the keys of other mistakes are ignored.
+    /// Enables a deliberate protocol bug that [`Self::Params`] cannot express, because a released
+    /// struct cannot gain fields. The host calls this after each start with the value of the
+    /// parameter [`MISTAKE`]; the keys of other mistakes are ignored.
     fn break_rule(&mut self, _mistake: &str) {}
 
     /// Handles a message from another replica.
@@ -262,38 +290,45 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Returns the replica's role, term and log indices, in a form that all protocols share.
     fn status(&self) -> Status;
 
-    /// Returns the term of the entry at `index`, which may be the last compacted entry, or `None` if it is unknown.
+    /// Returns the term of the entry at `index`, which may be the last compacted entry, or `None`
+    /// if it is unknown.
     fn term_at(&self, index: Index) -> Option<Term>;
 
     /// Returns the entry at `index`.
     fn entry(&self, index: Index) -> Option<&Entry<Self::Command>>;
 
-    /// Returns whether the protocol guarantees Log Matching. Implementations override this method, and callers use its clearer name, [`Self::has_log_matching`].
+    /// Returns whether the protocol guarantees Log Matching. Implementations override this method,
+    /// and callers use its clearer name, [`Self::has_log_matching`].
     fn has_one_past(&self) -> bool {
         true
     }
 
-    /// Returns whether the protocol guarantees Log Matching: logs that share an entry agree on all earlier entries.
+    /// Returns whether the protocol guarantees Log Matching: logs that share an entry agree on all
+    /// earlier entries.
     fn has_log_matching(&self) -> bool {
         self.has_one_past()
     }
 
-    /// Returns a protocol-specific invariant that this replica violates, if any. The invariants common to all protocols are not checked here.
+    /// Returns a protocol-specific invariant that this replica violates, if any. The invariants
+    /// common to all protocols are not checked here.
     fn broken(&self) -> Option<Invariant> {
         None
     }
 
-    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on being the only leader.
+    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on
+    /// being the only leader.
     fn lease(&self) -> Option<Self::Timer> {
         None
     }
 
-    /// Returns whether the replica has lost its log in a crash and is inactive until it has recovered the log from other replicas.
+    /// Returns whether the replica has lost its log in a crash and is inactive until it has
+    /// recovered the log from other replicas.
     fn is_recovering(&self) -> bool {
         false
     }
 
-    /// Returns the index of the last proposal that this replica has taken, which may not be in its log yet.
+    /// Returns the index of the last proposal that this replica has taken, which may not be in its
+    /// log yet.
     fn last_proposed(&self) -> Index {
         self.status().last
     }
@@ -301,16 +336,18 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Returns the replica's current state as plain data.
     fn view(&self) -> ReplicaView;
 
-    /// Returns the replica's current state in the protocol's own terminology, if that differs from the terminology of [`ReplicaView`].
+    /// Returns the replica's current state in the protocol's own terminology, if that differs from
+    /// the terminology of [`ReplicaView`].
     fn details(&self) -> Option<Details> {
         None
     }
 
     /// Returns whether `message` may be sent while writes that precede it are still pending.
     ///
-    /// A host with a slow disk can use this to let a leader send entries while it writes them. `durable` is what the disk
-    /// has now, and `applied` is the last entry that the host has applied. If the result is true, `message` may have been
-    /// changed so that it claims nothing that depends on the pending writes. All other effects still have to wait.
+    /// A host with a slow disk can use this to let a leader send entries while it writes them.
+    /// `durable` is what the disk has now, and `applied` is the last entry that the host has
+    /// applied. If the result is true, `message` may have been changed so that it claims nothing
+    /// that depends on the pending writes. All other effects still have to wait.
     fn release_early(
         _message: &mut Self::Message,
         _durable: &Self::Storage,
@@ -325,7 +362,8 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Returns a summary of `storage`: its term and the bounds of its log.
     fn stored(storage: &Self::Storage) -> Stored;
 
-    /// Builds the storage of a replica whose highest known term is `latest` and whose log holds `entries`. Returns `None` if the protocol cannot start from a preset log.
+    /// Builds the storage of a replica whose highest known term is `latest` and whose log holds
+    /// `entries`. Returns `None` if the protocol cannot start from a preset log.
     fn with_log(
         _params: &Self::Params,
         _latest: Term,

@@ -1,6 +1,9 @@
-//! The replicated log, stored as runs of consecutive entries after a compacted prefix, with side tables for terms and memberships.
+//! The replicated log, stored as runs of consecutive entries after a compacted prefix, with side
+//! tables for terms and memberships.
 //!
-//! A batch of proposals, or a message with very many entries, is one run that all replicas in this process share. Smaller appends are copied into runs that the log owns. Terms are run-length encoded separately, because they change rarely and are looked up for every message.
+//! A batch of proposals, or a message with very many entries, is one run that all replicas in this
+//! process share. Smaller appends are copied into runs that the log owns. Terms are run-length
+//! encoded separately, because they change rarely and are looked up for every message.
 
 use crate::{Entries, Entry, Index, Membership, Payload, Term};
 use std::hash::{Hash, Hasher};
@@ -8,12 +11,16 @@ use std::hash::{Hash, Hasher};
 /// The number of trailing runs that are scanned linearly before falling back to binary search.
 const LINEAR_SCAN_MAX: usize = 16;
 
-/// The maximum length of an owned run. The full capacity is allocated at once, so that a growing log copies nothing.
+/// The maximum length of an owned run. The full capacity is allocated at once, so that a growing
+/// log copies nothing.
 const OWNED_RUN_MAX: usize = 128;
-/// The minimum length at which a batch of commands is shared. Shorter batches are copied, because many short runs are slow to search. Other entries have to be inspected one by one anyway, so they are copied if there are fewer than [`OWNED_RUN_MAX`].
+/// The minimum length at which a batch of commands is shared. Shorter batches are copied, because
+/// many short runs are slow to search. Other entries have to be inspected one by one anyway, so
+/// they are copied if there are fewer than [`OWNED_RUN_MAX`].
 const SHARED_RUN_MIN: usize = 8;
 
-/// The initial capacity of an owned run that follows a shared run. Few single entries occur between batches.
+/// The initial capacity of an owned run that follows a shared run. Few single entries occur between
+/// batches.
 const SHORT_RUN_CAPACITY: usize = 4;
 
 /// Adjacent entries.
@@ -49,7 +56,8 @@ impl<C> Run<C> {
 }
 
 impl<C: Clone> Run<C> {
-    /// Returns at most `count` entries, starting at offset `from`. Entries of an owned run are copied.
+    /// Returns at most `count` entries, starting at offset `from`. Entries of an owned run are
+    /// copied.
     #[inline]
     fn slice(&self, from: usize, count: usize) -> Entries<C> {
         match self {
@@ -63,8 +71,8 @@ impl<C: Clone> Run<C> {
 
 /// A log that holds the entries after its base, which is the last compacted entry.
 ///
-/// Invariants: runs are adjacent, not empty, and begin right after the base; `terms` and `memberships` ascend by index
-/// and name only entries of the runs.
+/// Invariants: runs are adjacent, not empty, and begin right after the base; `terms` and
+/// `memberships` ascend by index and name only entries of the runs.
 #[derive(Clone, Debug)]
 pub struct Log<C> {
     base_index: Index,
@@ -82,7 +90,8 @@ impl<C> Default for Log<C> {
 }
 
 impl<C> Log<C> {
-    /// Creates an empty log whose first entry will follow the entry with `base_index` and `base_term`.
+    /// Creates an empty log whose first entry will follow the entry with `base_index` and
+    /// `base_term`.
     pub const fn after(base_index: Index, base_term: Term) -> Self {
         Self {
             base_index,
@@ -154,7 +163,9 @@ impl<C> Log<C> {
         self.memberships.iter().rev().find(|(entry_index, _)| *entry_index <= index).copied()
     }
 
-    /// Returns the highest index up to `index` whose term is at most `term`. No later entry can match a log that has `term` at `index`. The search stops just before the base, because earlier terms are unknown.
+    /// Returns the highest index up to `index` whose term is at most `term`. No later entry can
+    /// match a log that has `term` at `index`. The search stops just before the base, because
+    /// earlier terms are unknown.
     pub fn conflict_by_term(&self, index: Index, term: Term) -> Index {
         let mut end = index.min(self.last_index);
         for (first, run_term) in self.terms.iter().rev() {
@@ -237,10 +248,12 @@ impl<C> Log<C> {
 }
 
 impl<C: Clone> Log<C> {
-    /// Appends `entries` after `previous`, replacing any later entries. Returns whether a membership entry was added or removed. `previous` must be in the log or be its base.
+    /// Appends `entries` after `previous`, replacing any later entries. Returns whether a
+    /// membership entry was added or removed. `previous` must be in the log or be its base.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn append(&mut self, previous: Index, entries: Entries<C>) -> bool {
-        // Fast path: most calls add one command of the last term. When inlined, the entry moves from the message into the log without an intermediate copy.
+        // Fast path: most calls add one command of the last term. When inlined, the entry moves
+        // from the message into the log without an intermediate copy.
         if previous == self.last_index
             && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
             && self.terms.last().is_some_and(|(_, last)| last == term)
@@ -303,7 +316,8 @@ impl<C: Clone> Log<C> {
         }
     }
 
-    /// Updates `terms`, `memberships` and `last_index` for an appended entry. Returns whether the entry changes the membership.
+    /// Updates `terms`, `memberships` and `last_index` for an appended entry. Returns whether the
+    /// entry changes the membership.
     #[inline]
     fn track_entry(&mut self, entry: &Entry<C>) -> bool {
         self.track_commands(entry.term, 1);
@@ -314,7 +328,8 @@ impl<C: Clone> Log<C> {
         false
     }
 
-    /// Updates `terms` and `last_index` for `count` appended commands of `term`. Returns `false`, because commands never change the membership.
+    /// Updates `terms` and `last_index` for `count` appended commands of `term`. Returns `false`,
+    /// because commands never change the membership.
     #[inline]
     fn track_commands(&mut self, term: Term, count: usize) -> bool {
         if self.terms.last().is_none_or(|(_, last)| *last != term) {
@@ -324,7 +339,8 @@ impl<C: Clone> Log<C> {
         false
     }
 
-    /// Returns at most `count` entries, starting at `index`. They are not copied if one shared run holds them all.
+    /// Returns at most `count` entries, starting at `index`. They are not copied if one shared run
+    /// holds them all.
     pub fn entries(&self, index: Index, count: usize) -> Entries<C> {
         let Some(run_index) = self.run_index(index) else { return Entries::empty() };
         let (first, run) = &self.runs[run_index];
@@ -339,7 +355,8 @@ impl<C: Clone> Log<C> {
         (0..count).map(|_| entries.next().expect("the runs reach the last index").clone()).collect()
     }
 
-    /// Returns the entries from `index` up to and including `last`, stopping early at the end of the run that holds `index`.
+    /// Returns the entries from `index` up to and including `last`, stopping early at the end of
+    /// the run that holds `index`.
     pub fn shared_entries(&self, index: Index, last: Index) -> Entries<C> {
         let Some(run_index) = self.run_index(index) else { return Entries::empty() };
         let (first, run) = &self.runs[run_index];

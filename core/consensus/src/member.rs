@@ -105,7 +105,9 @@ impl fmt::Debug for ReplicaSet {
     }
 }
 
-/// The members of a cluster. While `outgoing` is not empty, the cluster is in joint consensus between two sets of voters, and decisions need both a majority of `voters` and a majority of `outgoing`.
+/// The members of a cluster. While `outgoing` is not empty, the cluster is in joint consensus
+/// between two sets of voters, and decisions need both a majority of `voters` and a majority of
+/// `outgoing`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]

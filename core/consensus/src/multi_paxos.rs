@@ -1,12 +1,13 @@
 //! Multi-Paxos: one instance of Paxos for each log index, with a single phase 1 for all of them.
 //!
-//! Any replica may lead. It asks a majority to promise its ballot and to report what they have accepted, proposes the value
-//! of the highest ballot again in each open instance, and fills the rest with no-ops (`proposer`). From then on a command takes
-//! one round trip. Acceptors take instances in any order, so a log may have holes (`acceptor`, `instances`); values are applied
-//! in order, never across a hole (`learner`).
+//! Any replica may lead. It asks a majority to promise its ballot and to report what they have
+//! accepted, proposes the value of the highest ballot again in each open instance, and fills the
+//! rest with no-ops (`proposer`). From then on a command takes one round trip. Acceptors take
+//! instances in any order, so a log may have holes (`acceptor`, `instances`); values are applied in
+//! order, never across a hole (`learner`).
 //!
-//! Sources: L. Lamport, "Paxos Made Simple" (2001), section 3; T. Chandra, R. Griesemer and J. Redstone, "Paxos Made Live"
-//! (2007).
+//! Sources: L. Lamport, "Paxos Made Simple" (2001), section 3; T. Chandra, R. Griesemer and J.
+//! Redstone, "Paxos Made Live" (2007).
 //!
 //! Not implemented: membership changes, master leases, chunked snapshots.
 
@@ -153,7 +154,8 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 
     fn view(&self) -> ReplicaView {
         let mut view = ReplicaView::from_replica(self, self.group, self.promises);
-        // An entry keeps the term of its first proposal, but the view shows the ballot in which it was last accepted.
+        // An entry keeps the term of its first proposal, but the view shows the ballot in which it
+        // was last accepted.
         for (term, index) in view.log_terms.iter_mut().rev().zip((1..=view.last_index.0).rev()) {
             *term =
                 self.state.get(Index(index)).map_or(*term, |instance| instance.ballot.0.max(*term));

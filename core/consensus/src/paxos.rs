@@ -1,8 +1,15 @@
-//! Single-decree Paxos, in which a majority chooses one value, once (`decree`), repeated to build a log.
+//! Single-decree Paxos, in which a majority chooses one value, once (`decree`), repeated to build a
+//! log.
 //!
-//! The first value that a control plane needs is the holder of the lock, which acts as the leader. To replicate a scheduler, the holder then has each batch of commands chosen by a separate decree, one after the other and each with both phases (`lock`). A replica that no longer hears the holder proposes itself in the next decree. Multi-Paxos saves the cost of the repeated phase 1.
+//! The first value that a control plane needs is the holder of the lock, which acts as the leader.
+//! To replicate a scheduler, the holder then has each batch of commands chosen by a separate
+//! decree, one after the other and each with both phases (`lock`). A replica that no longer hears
+//! the holder proposes itself in the next decree. Multi-Paxos saves the cost of the repeated
+//! phase 1.
 //!
-//! A decree is identified by the log index at which its value begins. The term of an entry is the lock under which it was proposed, written like a ballot: `2.3` is the second lock, held by replica n3.
+//! A decree is identified by the log index at which its value begins. The term of an entry is the
+//! lock under which it was proposed, written like a ballot: `2.3` is the second lock, held by
+//! replica n3.
 //!
 //! Source: L. Lamport, "Paxos Made Simple" (2001), section 2.
 //!
@@ -58,7 +65,8 @@ impl<C, S> Default for Storage<C, S> {
 pub enum Write<C, S> {
     /// The new acceptor state of the decree at this index.
     Acceptor(Index, Acceptor<Entries<C>>),
-    /// Chosen values. They are written together with the next promise, so that a restarted replica need not learn them again.
+    /// Chosen values. They are written together with the next promise, so that a restarted replica
+    /// need not learn them again.
     Chosen(Edit<C, S>),
 }
 
@@ -169,14 +177,16 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         self.chosen.log().get(index)
     }
 
-    /// Skips the Log Matching check: the log holds only chosen values, whose agreement is checked anyway.
+    /// Skips the Log Matching check: the log holds only chosen values, whose agreement is checked
+    /// anyway.
     fn has_one_past(&self) -> bool {
         false
     }
 
     fn broken(&self) -> Option<Invariant> {
         let Acceptor { promised, accepted } = &self.decrees.get(&self.first_unchosen())?.acceptor;
-        // `AcceptWithoutPromise` deliberately lets the accepted ballot exceed the promise. The run continues, to show that two values can then be chosen.
+        // `AcceptWithoutPromise` deliberately lets the accepted ballot exceed the promise. The run
+        // continues, to show that two values can then be chosen.
         let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
         (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }
@@ -215,7 +225,8 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         })
     }
 
-    /// Releases only `Accept` early. It follows the replies to a `Prepare`, which was sent only after the proposer's ballot was durable.
+    /// Releases only `Accept` early. It follows the replies to a `Prepare`, which was sent only
+    /// after the proposer's ballot was durable.
     fn release_early(message: &mut Message<C, S>, _: &Storage<C, S>, _: Index) -> bool {
         matches!(message, Message::Synod(_, Synod::Accept { .. }))
     }

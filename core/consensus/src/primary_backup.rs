@@ -1,14 +1,17 @@
-//! Primary-backup with a lease and a view service: f + 1 copies survive f failures, if clocks and the service can be trusted.
+//! Primary-backup with a lease and a view service: f + 1 copies survive f failures, if clocks and
+//! the service can be trusted.
 //!
-//! The last control node is the view service (`service`). It names a primary and its backups; the other servers are spares.
-//! A write is committed when every backup has it (`replication`). The primary serves only while it holds a lease, which it
-//! renews by its pings (`lease`), and the service names no other primary before that lease is over.
+//! The last control node is the view service (`service`). It names a primary and its backups; the
+//! other servers are spares. A write is committed when every backup has it (`replication`). The
+//! primary serves only while it holds a lease, which it renews by its pings (`lease`), and the
+//! service names no other primary before that lease is over.
 //!
-//! The service is a single point of failure: without it the lease runs out. A primary is replaced only in a view that it
-//! has acknowledged, so its loss before that stops the system until it returns. A backup that has lost state asks for it (`resync`).
+//! The service is a single point of failure: without it the lease runs out. A primary is replaced
+//! only in a view that it has acknowledged, so its loss before that stops the system until it
+//! returns. A backup that has lost state asks for it (`resync`).
 //!
-//! Sources: C. Gray and D. Cheriton, "Leases" (SOSP 1989); W. Lin and others, "PacificA" (2008); the view service of MIT's
-//! course 6.824 (2013 to 2015).
+//! Sources: C. Gray and D. Cheriton, "Leases" (SOSP 1989); W. Lin and others, "PacificA" (2008);
+//! the view service of MIT's course 6.824 (2013 to 2015).
 //!
 //! Not implemented: a replicated view service, chunked state transfer.
 
@@ -36,7 +39,8 @@ use resync::Silence;
 use service::Service;
 use switchyard_base::ids::ReplicaId;
 
-/// The number of low bits in a ping's number that count the pings since the server's start. The high bits count its earlier starts.
+/// The number of low bits in a ping's number that count the pings since the server's start. The
+/// high bits count its earlier starts.
 const PING_BITS: u32 = 32;
 
 /// A node's durable state other than the log.
@@ -45,11 +49,12 @@ const PING_BITS: u32 = 32;
 pub struct Durable {
     #[doc(hidden)]
     pub view: View,
-    /// At a backup: the latest view whose state it has. At the primary: the latest view whose state every backup has.
-    /// At the view service: the latest view that the primary has acknowledged.
+    /// At a backup: the latest view whose state it has. At the primary: the latest view whose state
+    /// every backup has. At the view service: the latest view that the primary has acknowledged.
     #[doc(hidden)]
     pub synced_view: Term,
-    /// The number of times that the server has started. Distinguishes pings from before and after a restart.
+    /// The number of times that the server has started. Distinguishes pings from before and after a
+    /// restart.
     #[doc(hidden)]
     pub start_count: u64,
 }
@@ -78,7 +83,8 @@ pub struct PrimaryBackup<C, S> {
     /// The backups that have sent `Synced` in this view.
     synced: ReplicaSet,
     acks: Acks,
-    /// The last log index at the time of the previous ping. Entries up to it that are still unacknowledged at the next ping are retransmitted.
+    /// The last log index at the time of the previous ping. Entries up to it that are still
+    /// unacknowledged at the next ping are retransmitted.
     resend_up_to: Index,
     /// The commit index that was last sent to the backups.
     announced_commit: Index,
@@ -202,7 +208,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         self.log.log().get(index)
     }
 
-    /// Returns `false`, because Log Matching does not hold: a primary that restarts stays in its view and can reuse the index of a write that it never sent.
+    /// Returns `false`, because Log Matching does not hold: a primary that restarts stays in its
+    /// view and can reuse the index of a write that it never sent.
     fn has_one_past(&self) -> bool {
         false
     }
@@ -259,7 +266,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         Some(Details { part, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Releases only pings early. A primary that restarts stays in its view, so a backup must never have a write that the primary lacks.
+    /// Releases only pings early. A primary that restarts stays in its view, so a backup must never
+    /// have a write that the primary lacks.
     fn release_early(message: &mut Message<C, S>, (durable, _): &Storage<C, S>, _: Index) -> bool {
         match message {
             Message::Ping { view, ping } if *ping >> PING_BITS < durable.start_count => {

@@ -1,4 +1,5 @@
-//! Protocol profiles: the terminology, decision reasons, invariants and mistakes (deliberate bugs) of a protocol.
+//! Protocol profiles: the terminology, decision reasons, invariants and mistakes (deliberate bugs)
+//! of a protocol.
 
 use super::{Ballot, Index, Invariant, ReplicaSet, Term};
 use serde::Serialize;
@@ -27,15 +28,18 @@ pub const ROSETTA: [&str; 14] = [
 pub struct Profile {
     /// The notation of the protocol's terms.
     pub numbering: Numbering,
-    /// The protocol's column in the comparison table, with one cell per row of [`ROSETTA`]. The first is its word for a term.
+    /// The protocol's column in the comparison table, with one cell per row of [`ROSETTA`]. The
+    /// first is its word for a term.
     pub rosetta: [&'static str; ROSETTA.len()],
-    /// The labels of the three phases of a failover: while there is a pre-candidate, a candidate, and a leader that has not yet answered.
+    /// The labels of the three phases of a failover: while there is a pre-candidate, a candidate,
+    /// and a leader that has not yet answered.
     pub failover: [&'static str; 3],
     /// The invariants that are checked for this protocol in addition to [`Invariant::COMMON`].
     pub promises: &'static [Invariant],
     /// The rules that the protocol's parameter `mistake` can break.
     pub mistakes: &'static [BrokenRule],
-    /// A sentence for each [`super::Reason::key`], with `{node}` and the reason's fields to be filled in.
+    /// A sentence for each [`super::Reason::key`], with `{node}` and the reason's fields to be
+    /// filled in.
     pub reasons: &'static [(&'static str, &'static str)],
 }
 
@@ -76,9 +80,11 @@ pub struct BrokenRule {
     pub key: &'static str,
     /// A description of the mistake, phrased as a question.
     pub question: &'static str,
-    /// The invariants of which one is violated first. Empty if the harm is a stale read or a lack of progress.
+    /// The invariants of which one is violated first. Empty if the harm is a stale read or a lack
+    /// of progress.
     pub breaks: &'static [Invariant],
-    /// A scenario, in YAML, that violates one of `breaks` or satisfies its own claims with the mistake, and does not without it.
+    /// A scenario, in YAML, that violates one of `breaks` or satisfies its own claims with the
+    /// mistake, and does not without it.
     pub example: &'static str,
 }
 
@@ -117,7 +123,8 @@ impl From<ReplicaId> for Datum {
     }
 }
 
-/// Generates a protocol's enum of decision reasons, `Why`, and its table `REASONS`, from each reason's fields, milestone and sentence.
+/// Generates a protocol's enum of decision reasons, `Why`, and its table `REASONS`, from each
+/// reason's fields, milestone and sentence.
 macro_rules! reasons {
     ($schema:literal: $($Name:ident { $($field:ident: $Type:ty),* } => $milestone:expr, $sentence:literal;)+) => {
         /// The reason for a decision.
@@ -158,9 +165,12 @@ macro_rules! reasons {
     };
 }
 
-/// Generates a protocol's `Mistake` enum, the parameter that selects one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
+/// Generates a protocol's `Mistake` enum, the parameter that selects one, and `MISTAKES`. Examples
+/// are in `mistakes/KEY.yaml`.
 ///
-/// A released `Mistake` enum cannot gain variants, so newer mistakes go in braces at the end and have only keys. Raft reads them into its `Rules`, the other protocols in [`super::Protocol::break_rule`].
+/// A released `Mistake` enum cannot gain variants, so newer mistakes go in braces at the end and
+/// have only keys. Raft reads them into its `Rules`, the other protocols in
+/// [`super::Protocol::break_rule`].
 macro_rules! mistakes {
     (
         $($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+
@@ -200,8 +210,8 @@ macro_rules! mistakes {
     };
 }
 
-/// Implements [`super::PeerMessage`] for a protocol's `Message`: for each kind its pattern, name and purpose, and whether it
-/// grants what was asked for.
+/// Implements [`super::PeerMessage`] for a protocol's `Message`: for each kind its pattern, name
+/// and purpose, and whether it grants what was asked for.
 macro_rules! kinds {
     ($($pattern:pat => $Name:ident, $Purpose:ident, $grants:expr;)+) => {
         impl<C: $crate::Value, S: $crate::Value> $crate::PeerMessage for Message<C, S> {

@@ -1,6 +1,8 @@
-//! Quorum arithmetic for simple and joint majorities: the log index that a quorum has reached, and the outcome of a vote.
+//! Quorum arithmetic for simple and joint majorities: the log index that a quorum has reached, and
+//! the outcome of a vote.
 //!
-//! A joint configuration needs both of its halves: it has reached the lower of their two indices, and a vote is won if won in both and lost if lost in either. A half without voters is ignored.
+//! A joint configuration needs both of its halves: it has reached the lower of their two indices,
+//! and a vote is won if won in both and lost if lost in either. A half without voters is ignored.
 
 use super::{Index, Membership, REPLICAS_MAX, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
@@ -21,14 +23,16 @@ pub const fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// Returns the highest index that a majority of `voters` has reached, or `None`, meaning no limit, if there are no voters.
+/// Returns the highest index that a majority of `voters` has reached, or `None`, meaning no limit,
+/// if there are no voters.
 pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     if voters.is_empty() {
         return None;
     }
     let mut sorted = [Index::ZERO; REPLICAS_MAX];
     let mut count = 0;
-    // Insertion sort in descending order, which is fastest for the at most nine voters of a typical cluster.
+    // Insertion sort in descending order, which is fastest for the at most nine voters of a typical
+    // cluster.
     for voter in voters.iter() {
         let index = reached(voter);
         let mut slot = count;
@@ -42,7 +46,8 @@ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> O
     Some(sorted[majority(count) - 1])
 }
 
-/// Returns the highest index that a quorum of `membership` has reached, or `None`, meaning no limit, if there are no voters.
+/// Returns the highest index that a quorum of `membership` has reached, or `None`, meaning no
+/// limit, if there are no voters.
 pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     let incoming = reached_by(membership.voters, &reached);
     if membership.is_joint() {

@@ -1,14 +1,35 @@
-//! Raft: one leader per term, elected by a majority, decides the order of a log that all replicas copy.
+//! Raft: one leader per term, elected by a majority, decides the order of a log that all replicas
+//! copy.
 //!
-//! Time is divided into terms. A follower that hears from no leader for a randomized timeout becomes a candidate in the next term and requests votes. A replica votes once per term, for a candidate whose log is at least as up to date as its own, and a majority elects the leader (`election`). The leader appends proposals to its log and replicates them. Each append names the preceding entry, and a follower that lacks that entry rejects it, so the leader backtracks until the logs match and then overwrites the conflicting entries (`replication`, `append`). An entry of the leader's own term is committed, along with all earlier entries, once a majority has it; committed entries are applied in order (`commit`). Any two majorities share a replica, which votes only for logs at least as up to date as its own, so every later leader has every committed entry.
+//! Time is divided into terms. A follower that hears from no leader for a randomized timeout
+//! becomes a candidate in the next term and requests votes. A replica votes once per term, for a
+//! candidate whose log is at least as up to date as its own, and a majority elects the leader
+//! (`election`). The leader appends proposals to its log and replicates them. Each append names the
+//! preceding entry, and a follower that lacks that entry rejects it, so the leader backtracks until
+//! the logs match and then overwrites the conflicting entries (`replication`, `append`). An entry
+//! of the leader's own term is committed, along with all earlier entries, once a majority has it;
+//! committed entries are applied in order (`commit`). Any two majorities share a replica, which
+//! votes only for logs at least as up to date as its own, so every later leader has every committed
+//! entry.
 //!
-//! The extensions are: log compaction by snapshots, which are sent in chunks to followers that are too far behind (`snapshot`); single-server and joint-consensus membership changes, and non-voting learners (`membership`); reads without a log entry, confirmed by a heartbeat round or a lease (`read`); and leadership transfer (`transfer`). Pre-vote, check-quorum and leader stickiness keep partly connected replicas from disrupting the cluster. Each can be switched in [`Params`].
+//! The extensions are: log compaction by snapshots, which are sent in chunks to followers that are
+//! too far behind (`snapshot`); single-server and joint-consensus membership changes, and
+//! non-voting learners (`membership`); reads without a log entry, confirmed by a heartbeat round or
+//! a lease (`read`); and leadership transfer (`transfer`). Pre-vote, check-quorum and leader
+//! stickiness keep partly connected replicas from disrupting the cluster. Each can be switched in
+//! [`Params`].
 //!
-//! Sources: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014, extended version), called the paper; D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), called the dissertation. Two later fixes are included: a membership change waits for an entry of the leader's term to commit (raft-dev, July 2015), and an acknowledgement never lowers `match_index`.
+//! Sources: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm"
+//! (2014, extended version), called the paper; D. Ongaro, "Consensus: Bridging Theory and Practice"
+//! (2014), called the dissertation. Two later fixes are included: a membership change waits for an
+//! entry of the leader's term to commit (raft-dev, July 2015), and an acknowledgement never lowers
+//! `match_index`.
 //!
-//! A leader may send entries while it writes them to its own disk (dissertation section 10.2.1): see [`Protocol::release_early`].
+//! A leader may send entries while it writes them to its own disk (dissertation section 10.2.1):
+//! see [`Protocol::release_early`].
 //!
-//! Not implemented: forwarding of proposals by followers (a follower replies with the leader's ID, as in section 8 of the paper), witnesses, and weighted votes.
+//! Not implemented: forwarding of proposals by followers (a follower replies with the leader's ID,
+//! as in section 8 of the paper), witnesses, and weighted votes.
 
 mod params;
 mod message;
@@ -57,7 +78,8 @@ pub struct Raft<C, S> {
     initial_membership: Membership,
     /// The state that is durable, or will be before another replica learns of it.
     storage: Storage<C, S>,
-    /// The latest configuration in the log. It takes effect when appended, whether or not it is committed.
+    /// The latest configuration in the log. It takes effect when appended, whether or not it is
+    /// committed.
     membership: Membership,
     /// The log index of `membership`.
     membership_index: Index,
@@ -71,7 +93,8 @@ pub struct Raft<C, S> {
     /// The voters that have granted their vote; empty unless campaigning.
     votes_granted: ReplicaSet,
     votes_refused: ReplicaSet,
-    /// Whether a leader was heard within the minimum election timeout. Set only if `leader_stickiness` is enabled.
+    /// Whether a leader was heard within the minimum election timeout. Set only if
+    /// `leader_stickiness` is enabled.
     leader_heard: bool,
     /// The snapshot that is arriving.
     incoming_snapshot: Option<IncomingSnapshot>,
@@ -80,22 +103,26 @@ pub struct Raft<C, S> {
     leadership: Leadership,
 }
 
-/// Leader-only state, meaningless in other roles. `heartbeat_round` is never reset, so that a timer from an earlier period of leadership is never mistaken for a current one.
+/// Leader-only state, meaningless in other roles. `heartbeat_round` is never reset, so that a timer
+/// from an earlier period of leadership is never mistaken for a current one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Leadership {
-    /// Whether this term's first entry is applied, and with it everything that earlier leaders may have committed.
+    /// Whether this term's first entry is applied, and with it everything that earlier leaders may
+    /// have committed.
     is_ready: bool,
     /// The other members, in ascending order of ID.
     peers: Vec<Peer>,
     /// The latest round of heartbeats.
     heartbeat_round: u64,
-    /// The latest round that a quorum has answered, which proves that the quorum still followed this leader after the round was sent.
+    /// The latest round that a quorum has answered, which proves that the quorum still followed
+    /// this leader after the round was sent.
     confirmed_round: u64,
     /// The latest round whose lease has expired. A lease is held while a later round is confirmed.
     lapsed_round: u64,
     reads: ReadQueue,
     transfer: Option<Transfer>,
-    /// Whether this leader has asked a follower to campaign in this term, after which leader stickiness no longer protects its lease.
+    /// Whether this leader has asked a follower to campaign in this term, after which leader
+    /// stickiness no longer protects its lease.
     gave_up_lease: bool,
 }
 
@@ -139,7 +166,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             out.restore(snapshot.last_included_index, snapshot.state.clone());
         }
         raft.become_follower(raft.storage.current_term, None, FollowReason::Started, out);
-        // A replica that granted a lease may have forgotten it in the crash, so it waits before it votes.
+        // A replica that granted a lease may have forgotten it in the crash, so it waits before it
+        // votes.
         if raft.params.reads == Reads::Lease && raft.storage.current_term > Term(0) {
             raft.on_leader_heard(out);
         }
@@ -264,7 +292,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             Message::AppendEntries { prev_log_index, entries, leader_commit, .. }
                 if is_term_durable =>
             {
-                // A membership change relies on the commit of the previous one, which may have counted a pending write.
+                // A membership change relies on the commit of the previous one, which may have
+                // counted a pending write.
                 let last_durable = durable.log.last_index();
                 let mut pending = entries.iter().skip(last_durable.since(*prev_log_index) as usize);
                 if *leader_commit > last_durable
@@ -375,7 +404,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.params.rules.joint_majorities { self.membership } else { self.membership.settled() }
     }
 
-    /// Handles a message whose term differs from the current one. Steps down for a later term, and returns `false` for an earlier one. Vote requests and granted pre-votes always pass, because their handlers check the term.
+    /// Handles a message whose term differs from the current one. Steps down for a later term, and
+    /// returns `false` for an earlier one. Vote requests and granted pre-votes always pass, because
+    /// their handlers check the term.
     #[cold]
     fn check_term(
         &mut self,
@@ -404,7 +435,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Handles a message from an earlier term. Replies with the current term to a stale leader or a forwarded read, and drops other messages.
+    /// Handles a message from an earlier term. Replies with the current term to a stale leader or a
+    /// forwarded read, and drops other messages.
     fn on_stale_message(
         &mut self,
         from: ReplicaId,

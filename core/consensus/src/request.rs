@@ -17,10 +17,12 @@ pub struct RequestId(pub u64);
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
-    /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the clocks do.
+    /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the
+    /// clocks do.
     #[default]
     ReadIndex,
-    /// The leader answers at once while it holds a lease: no messages, but linearizable only while clock drift is bounded.
+    /// The leader answers at once while it holds a lease: no messages, but linearizable only while
+    /// clock drift is bounded.
     Lease,
     /// Any replica answers at once from its own state: fast, and possibly stale.
     Local,
@@ -40,15 +42,19 @@ pub struct Proposal<C> {
 /// A request to a replica from its host or a local client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request<C, S> {
-    /// Append a command to the log. [`Response::Proposed`] immediately reports its index. The command is committed when it is applied at that index; if another entry is applied there, it was lost.
+    /// Append a command to the log. [`Response::Proposed`] immediately reports its index. The
+    /// command is committed when it is applied at that index; if another entry is applied there, it
+    /// was lost.
     Propose(Proposal<C>),
     /// Append several commands in order, as one batch. Each gets its own response.
     ProposeAll(Vec<Proposal<C>>),
-    /// Append several commands with a single response, which is faster than [`Self::ProposeAll`]. [`Response::Proposed`] reports the index of the first, and the others follow it.
+    /// Append several commands with a single response, which is faster than [`Self::ProposeAll`].
+    /// [`Response::Proposed`] reports the index of the first, and the others follow it.
     ProposeBatch(RequestId, Batch<C>),
     /// A read that sees every write completed before the request.
     Read(RequestId),
-    /// A read in the given mode, which overrides the configured one. A leader that holds no lease asks a quorum even for a lease read.
+    /// A read in the given mode, which overrides the configured one. A leader that holds no lease
+    /// asks a quorum even for a lease read.
     ReadAs(RequestId, Reads),
     /// Change the cluster membership.
     Change(RequestId, Change),
@@ -125,7 +131,8 @@ pub enum Response {
         /// The reason for the refusal.
         reason: Refusal,
     },
-    /// The leadership transfer has begun. Only the identity of the next leader shows whether it succeeds.
+    /// The leadership transfer has begun. Only the identity of the next leader shows whether it
+    /// succeeds.
     Transferring {
         /// The request.
         id: RequestId,

@@ -1,5 +1,5 @@
-//! Serde for the types that cannot derive it. A log is written as its entries, however they are shared in memory, and is
-//! rebuilt through the methods that keep its invariants.
+//! Serde for the types that cannot derive it. A log is written as its entries, however they are
+//! shared in memory, and is rebuilt through the methods that keep its invariants.
 
 use crate::{Ballot, Entries, Entry, Index, Log, REPLICAS_MAX, Term};
 use serde::de::{Error as _, Unexpected};

@@ -14,13 +14,15 @@ pub(super) const READS_MAX: usize = 4_096;
 /// The actions that wait for a leader's commit index to advance.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct CommitWaiters {
-    /// A new leader's term and the last index that it inherited from earlier leaders, until that index is applied.
+    /// A new leader's term and the last index that it inherited from earlier leaders, until that
+    /// index is applied.
     inherited: Option<(Term, Index)>,
     reads: VecDeque<(RequestId, Index)>,
 }
 
 impl CommitWaiters {
-    /// Schedules [`super::Effect::Lead`] for `term`, to be emitted when everything up to `last` is applied.
+    /// Schedules [`super::Effect::Lead`] for `term`, to be emitted when everything up to `last` is
+    /// applied.
     pub fn lead_after(&mut self, term: Term, last: Index) {
         self.inherited = Some((term, last));
     }
@@ -49,7 +51,8 @@ impl CommitWaiters {
     }
 }
 
-/// The operations that a protocol provides so that [`Serve::serve`] can implement its [`Protocol::on_request`].
+/// The operations that a protocol provides so that [`Serve::serve`] can implement its
+/// [`Protocol::on_request`].
 pub(super) trait Serve: Protocol {
     /// Adds entries to the log of a leader, and replicates them.
     fn replicate(&mut self, entries: Entries<Self::Command>, out: &mut Outbox<Self>);

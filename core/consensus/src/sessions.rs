@@ -1,12 +1,18 @@
 //! Client sessions: a retry is answered, not applied again.
 //!
-//! A client numbers the commands of its session. Each command carries the lowest number that the client still waits for; all lower ones are answered, so their replies can be discarded. A client may thus have many commands outstanding, and they may be applied out of order. The session table is part of the replicated state: it changes only through applied entries and is included in snapshots, so that all replicas detect the same duplicates and close the same sessions. (Raft paper section 8; Ongaro's dissertation section 6.3.)
+//! A client numbers the commands of its session. Each command carries the lowest number that the
+//! client still waits for; all lower ones are answered, so their replies can be discarded. A client
+//! may thus have many commands outstanding, and they may be applied out of order. The session table
+//! is part of the replicated state: it changes only through applied entries and is included in
+//! snapshots, so that all replicas detect the same duplicates and close the same sessions. (Raft
+//! paper section 8; Ongaro's dissertation section 6.3.)
 
 use super::Stamp;
 use serde::{Deserialize, Serialize};
 use switchyard_base::order::AscendingMap;
 
-/// The maximum number of replies kept per session. A client with this many outstanding must delay its next command.
+/// The maximum number of replies kept per session. A client with this many outstanding must delay
+/// its next command.
 pub const REPLIES: usize = 4_096;
 
 /// The default maximum number of open sessions.
@@ -30,7 +36,8 @@ pub enum Admission<'a, R> {
     Stale,
     /// The session is not open, or no longer: it is unknown whether the command was applied.
     Unknown,
-    /// The command is new, but too many replies are kept for its client already. The client must retry later.
+    /// The command is new, but too many replies are kept for its client already. The client must
+    /// retry later.
     Full,
 }
 
@@ -38,14 +45,16 @@ pub enum Admission<'a, R> {
 struct Session<R> {
     /// The lowest serial number for which the client still awaits a reply.
     unanswered: u32,
-    /// The replies to applied commands that may be retried, by serial number. Invariant: no key is below `unanswered`.
+    /// The replies to applied commands that may be retried, by serial number. Invariant: no key is
+    /// below `unanswered`.
     replies: AscendingMap<u32, R>,
     last_used: u64,
 }
 
 impl<R> Session<R> {
     fn is_full(&self, unanswered: u32) -> bool {
-        // Count the answered replies rather than the rest, since they are few: the next `record` discards them.
+        // Count the answered replies rather than the rest, since they are few: the next `record`
+        // discards them.
         let answered =
             || self.replies.iter().take_while(|(serial, _)| *serial < unanswered).count();
         self.replies.len() >= REPLIES && self.replies.len() - answered() >= REPLIES
@@ -68,7 +77,8 @@ impl<R> Default for Sessions<R> {
 }
 
 impl<R> Sessions<R> {
-    /// Creates a table for at most `capacity` sessions. Opening one more closes the least recently used, with age counted in commands.
+    /// Creates a table for at most `capacity` sessions. Opening one more closes the least recently
+    /// used, with age counted in commands.
     pub fn new(capacity: usize) -> Self {
         Self { open: AscendingMap::default(), capacity: capacity.max(1), uses: 0 }
     }
@@ -93,7 +103,8 @@ impl<R> Sessions<R> {
         self.open.iter().map(|(_, session)| session.replies.len()).sum()
     }
 
-    /// Opens the session `id`, and returns the session evicted for it, if any. An already open session is unchanged.
+    /// Opens the session `id`, and returns the session evicted for it, if any. An already open
+    /// session is unchanged.
     pub fn open(&mut self, id: SessionId) -> Option<SessionId> {
         self.uses += 1;
         if self.is_open(id) {
@@ -133,7 +144,8 @@ impl<R> Sessions<R> {
         }
     }
 
-    /// Stores the reply to a command that was [`Admission::Fresh`] and has been applied, and discards the replies that the client has received.
+    /// Stores the reply to a command that was [`Admission::Fresh`] and has been applied, and
+    /// discards the replies that the client has received.
     #[inline]
     pub fn record(&mut self, stamp: Stamp, reply: R) {
         self.uses += 1;

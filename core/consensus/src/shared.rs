@@ -1,4 +1,5 @@
-//! Types and traits that all protocols share, so that a host, a checker or a page need not know which protocol runs.
+//! Types and traits that all protocols share, so that a host, a checker or a page need not know
+//! which protocol runs.
 //!
 //! Each protocol keeps its own terminology. The items here map it to common concepts.
 
@@ -37,7 +38,8 @@ pub struct Stored {
     pub last: Index,
 }
 
-/// The capabilities of a protocol with given parameters. Requests that need a missing one get [`super::Refusal::Unsupported`].
+/// The capabilities of a protocol with given parameters. Requests that need a missing one get
+/// [`super::Refusal::Unsupported`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Abilities {
     /// Whether the membership can change at run time.
@@ -48,7 +50,8 @@ pub struct Abilities {
     pub logs: bool,
     /// Whether the leader holds a lease, under which it answers reads alone.
     pub leases: bool,
-    /// Whether the protocol runs over connections, so that the host must keep each link's messages in order and retransmit lost ones.
+    /// Whether the protocol runs over connections, so that the host must keep each link's messages
+    /// in order and retransmit lost ones.
     pub ordered_links: bool,
     /// Whether the log is in memory only, and is lost when a majority is down at once.
     pub volatile_log: bool,
@@ -61,7 +64,8 @@ pub trait Settings: Copy + Debug + PartialEq + 'static {
     /// Checks that the parameters are consistent with each other.
     ///
     /// # Errors
-    /// Returns an error if a value is invalid, with the parameter's key and a message that states what was expected.
+    /// Returns an error if a value is invalid, with the parameter's key and a message that states
+    /// what was expected.
     fn check(&self) -> Result<(), (&'static str, String)>;
 
     /// Returns the minimum and maximum time that a replica waits for a silent leader.
@@ -70,12 +74,14 @@ pub trait Settings: Copy + Debug + PartialEq + 'static {
     /// Returns the protocol's capabilities with these parameters.
     fn abilities(&self) -> Abilities;
 
-    /// Returns the round-trip time at or above which a replica can time out although nothing has failed.
+    /// Returns the round-trip time at or above which a replica can time out although nothing has
+    /// failed.
     fn round_trip_max(&self) -> Duration {
         self.patience()[0]
     }
 
-    /// Returns whether a leader needs acknowledgements from all its peers to commit, rather than from a majority.
+    /// Returns whether a leader needs acknowledgements from all its peers to commit, rather than
+    /// from a majority.
     fn waits_for_all(&self) -> bool {
         false
     }
@@ -113,13 +119,15 @@ impl Purpose {
 
 /// A message between replicas.
 pub trait PeerMessage: Value {
-    /// Each message kind's name in the literature, and its purpose. The list may only be appended to, because traces are compared by indices into it.
+    /// Each message kind's name in the literature, and its purpose. The list may only be appended
+    /// to, because traces are compared by indices into it.
     const KINDS: &'static [(&'static str, Purpose)];
 
     /// Returns this message's index in [`PeerMessage::KINDS`].
     fn kind(&self) -> u8;
 
-    /// Returns whether this reply grants or refuses a request, or `None` if the message is no such reply.
+    /// Returns whether this reply grants or refuses a request, or `None` if the message is no such
+    /// reply.
     fn grants(&self) -> Option<bool>;
 }
 
@@ -130,7 +138,8 @@ pub enum Alarm {
     Election,
     /// The interval at which a replica sends heartbeats.
     Heartbeat,
-    /// The expiry of a lease. The timer models reading the clock, so it fires on time even if the replica is frozen or slow.
+    /// The expiry of a lease. The timer models reading the clock, so it fires on time even if the
+    /// replica is frozen or slow.
     Expiry,
     /// Any other timer.
     Other,
@@ -165,12 +174,14 @@ pub trait Reason: Copy + Eq + Hash + Debug + Serialize + 'static {
     /// Returns the protocol-independent meaning of the decision.
     fn milestone(&self) -> Milestone;
 
-    /// Returns whether this decision is the cause of the effects that follow it in the same handler, rather than a side note.
+    /// Returns whether this decision is the cause of the effects that follow it in the same
+    /// handler, rather than a side note.
     fn leads_on(&self) -> bool {
         self.milestone() != Milestone::Other
     }
 
-    /// Returns the key of this reason's sentence in [`super::Profile::reasons`], or an empty string if it has none.
+    /// Returns the key of this reason's sentence in [`super::Profile::reasons`], or an empty string
+    /// if it has none.
     fn key(&self) -> &'static str {
         ""
     }

@@ -1,4 +1,5 @@
-//! The table of selectable control planes: a single unreplicated node, or replicas that run a consensus protocol.
+//! The table of selectable control planes: a single unreplicated node, or replicas that run a
+//! consensus protocol.
 
 use super::{
     Abilities, AnyParams, ENTRIES, MESSAGES, NUMBERINGS, Numbering, PROFILES, Profile, Reads,
@@ -195,11 +196,14 @@ impl Plan {
         }
     }
 
-    /// Returns the drift that each clock may have, in parts per million, before a lease can outlast the timeout of the nodes that granted it. Returns `None` if safety does not depend on clocks.
+    /// Returns the drift that each clock may have, in parts per million, before a lease can outlast
+    /// the timeout of the nodes that granted it. Returns `None` if safety does not depend on
+    /// clocks.
     pub fn drift_allowed_ppm(&self) -> Option<u32> {
         match self.params()? {
             AnyParams::PrimaryBackup(params) => Some(params.drift_ppm),
-            // Solve for the drift d at which the lease on a clock of rate 1 − d lasts as long as the minimum election timeout on a clock of rate 1 + d.
+            // Solve for the drift d at which the lease on a clock of rate 1 − d lasts as long as
+            // the minimum election timeout on a clock of rate 1 + d.
             AnyParams::Raft(params) if params.reads == Reads::Lease && params.leader_stickiness => {
                 let wait = params.election_timeout_min.0;
                 let lease = params.lease.0;
@@ -212,7 +216,8 @@ impl Plan {
     /// Checks that the protocol's parameters are consistent with each other.
     ///
     /// # Errors
-    /// Returns an error if a value is invalid, with the parameter's key and a message that states what was expected.
+    /// Returns an error if a value is invalid, with the parameter's key and a message that states
+    /// what was expected.
     pub fn check(&self) -> Result<(), (&'static str, String)> {
         self.params().map_or(Ok(()), |params| params.check())
     }

@@ -92,7 +92,8 @@ pub struct ReplicaView {
     pub first_index: Index,
     /// Persistent: the last entry in the log.
     pub last_index: Index,
-    /// Persistent: the terms of the last entries, [`LOG_SHOWN`] at most; the last is that of `last_index`. A hole has term 0.
+    /// Persistent: the terms of the last entries, [`LOG_SHOWN`] at most; the last is that of
+    /// `last_index`. A hole has term 0.
     pub log_terms: Vec<Term>,
     /// Persistent: the last entry in the snapshot and its term.
     pub snapshot: Option<(Index, Term)>,
@@ -117,7 +118,8 @@ pub struct ReplicaView {
 }
 
 impl ReplicaView {
-    /// Builds the view of a replica with a fixed membership from its [`Protocol`] methods. `support` holds the votes that its campaign has gained.
+    /// Builds the view of a replica with a fixed membership from its [`Protocol`] methods.
+    /// `support` holds the votes that its campaign has gained.
     pub(super) fn from_replica(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
         let Status { role, term, leader, commit, base, last } = replica.status();
         let shown = last.0.saturating_sub(LOG_SHOWN as u64).max(base.0) + 1..=last.0;

@@ -1,11 +1,19 @@
-//! Viewstamped Replication: replicas take turns as primary, and the memory of a majority replaces a disk.
+//! Viewstamped Replication: replicas take turns as primary, and the memory of a majority replaces a
+//! disk.
 //!
-//! The primary of view v is replica v mod n. It numbers operations and commits each when a majority has it (`normal`). When it falls silent the others move to the next view, whose primary takes the most up-to-date log of a majority (`view_change`). A replica that restarts has lost its log, and takes part in nothing until it has learned the current state from a majority (`recovery`). If a majority loses its memory at once, the log is gone and the replicas wait for ever; the parameter `disk` prevents that.
+//! The primary of view v is replica v mod n. It numbers operations and commits each when a majority
+//! has it (`normal`). When it falls silent the others move to the next view, whose primary takes
+//! the most up-to-date log of a majority (`view_change`). A replica that restarts has lost its log,
+//! and takes part in nothing until it has learned the current state from a majority (`recovery`).
+//! If a majority loses its memory at once, the log is gone and the replicas wait for ever; the
+//! parameter `disk` prevents that.
 //!
-//! Source: B. Liskov and J. Cowling, "Viewstamped Replication Revisited" (2012). Unlike in that paper, the view number is durable: see E. Michael and others, "Recovering Shared Objects Without Stable Storage" (DISC 2017).
+//! Source: B. Liskov and J. Cowling, "Viewstamped Replication Revisited" (2012). Unlike in that
+//! paper, the view number is durable: see E. Michael and others, "Recovering Shared Objects Without
+//! Stable Storage" (DISC 2017).
 //!
-//! The paper's client table is [`super::Sessions`], in the replicated state. Left out: reconfiguration (section 7), witnesses
-//! (6.1), reads by lease (6.3).
+//! The paper's client table is [`super::Sessions`], in the replicated state. Left out:
+//! reconfiguration (section 7), witnesses (6.1), reads by lease (6.3).
 
 mod table;
 mod profile;
@@ -37,7 +45,8 @@ pub struct Numbers {
     pub starts: u64,
     #[doc(hidden)]
     pub view: u64,
-    /// The last view in which the replica's mode was normal. The copy on disk is current only with the parameter `disk`.
+    /// The last view in which the replica's mode was normal. The copy on disk is current only with
+    /// the parameter `disk`.
     #[doc(hidden)]
     pub last_normal_view: u64,
 }
@@ -207,7 +216,8 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         Some(Details { part, durable, volatile, chosen: Vec::new() })
     }
 
-    /// Releases a primary's messages early. This is safe because a primary that restarts leaves its view, so it never reuses the number of an operation that did not reach its disk.
+    /// Releases a primary's messages early. This is safe because a primary that restarts leaves its
+    /// view, so it never reuses the number of an operation that did not reach its disk.
     fn release_early(
         message: &mut Message<C, S>,
         (durable, _): &Storage<C, S>,

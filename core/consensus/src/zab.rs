@@ -1,15 +1,20 @@
-//! Zab, ZooKeeper's atomic broadcast: a leader's transactions are delivered in the order proposed, and only after all those of earlier epochs.
+//! Zab, ZooKeeper's atomic broadcast: a leader's transactions are delivered in the order proposed,
+//! and only after all those of earlier epochs.
 //!
-//! Replicas without a leader vote for the most advanced among them (`election`). The one they elect has a majority promise a
-//! new epoch, takes the best history of that majority, and has a majority store it whole (`recovery`). Only then does it
-//! broadcast: Propose, Ack, Commit (`broadcast`).
+//! Replicas without a leader vote for the most advanced among them (`election`). The one they elect
+//! has a majority promise a new epoch, takes the best history of that majority, and has a majority
+//! store it whole (`recovery`). Only then does it broadcast: Propose, Ack, Commit (`broadcast`).
 //!
-//! Zab runs over connections, so its host keeps each link in order. A follower that finds a proposal missing treats its connection as broken and joins again.
+//! Zab runs over connections, so its host keeps each link in order. A follower that finds a
+//! proposal missing treats its connection as broken and joins again.
 //!
-//! Sources: F. Junqueira, B. Reed and M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN 2011);
-//! A. Medeiros, "ZooKeeper's atomic broadcast protocol: Theory and practice" (2012).
+//! Sources: F. Junqueira, B. Reed and M. Serafini, "Zab: High-performance broadcast for
+//! primary-backup systems" (DSN 2011); A. Medeiros, "ZooKeeper's atomic broadcast protocol: Theory
+//! and practice" (2012).
 //!
-//! Simplifications: histories are sent in full, not as differences; a replica that looks for a leader trusts any replica that claims to lead; entries are commands, not the state changes that they cause. Not implemented: observers, membership changes.
+//! Simplifications: histories are sent in full, not as differences; a replica that looks for a
+//! leader trusts any replica that claims to lead; entries are commands, not the state changes that
+//! they cause. Not implemented: observers, membership changes.
 
 mod table;
 mod profile;
@@ -79,14 +84,17 @@ pub struct Zab<C, S> {
     /// The prospective or established leader; `None` during an election.
     leader: Option<ReplicaId>,
     election: Election,
-    /// The candidates that this replica has elected and that did not answer. Votes for them are ignored.
+    /// The candidates that this replica has elected and that did not answer. Votes for them are
+    /// ignored.
     unresponsive: ReplicaSet,
-    /// Whether, in this election, a new round without a better vote has already interrupted the wait for `Timer::Settle`.
+    /// Whether, in this election, a new round without a better vote has already interrupted the
+    /// wait for `Timer::Settle`.
     was_interrupted: bool,
     followers: Followers,
     /// The highest epoch in a `FollowerInfo`.
     highest_epoch: Term,
-    /// The sender, current epoch and history of the best `AckEpoch`, if its history is better than the leader's.
+    /// The sender, current epoch and history of the best `AckEpoch`, if its history is better than
+    /// the leader's.
     best_history: Option<(ReplicaId, Term, History<C, S>)>,
     /// The write of a new history that [`Mistake::AckBeforeDisk`] defers until the next write.
     deferred_write: Option<Write<C, S>>,
@@ -246,7 +254,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         })
     }
 
-    /// Releases all of a leader's messages early, so that they stay in order. Only `Commit` waits, because it may safely arrive late.
+    /// Releases all of a leader's messages early, so that they stay in order. Only `Commit` waits,
+    /// because it may safely arrive late.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Leading => true,
@@ -277,7 +286,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
-    /// Sets the leader, phase, commit index and followers, to set up the initial state of an exercise.
+    /// Sets the leader, phase, commit index and followers, to set up the initial state of an
+    /// exercise.
     #[doc(hidden)]
     pub fn assume_state(
         &mut self,

@@ -1,4 +1,5 @@
-//! Prints the sample diagrams of the tests as one HTML page, for reviewing a change by eye: `sheet WIDTH THEME LANGUAGE [NAME…]`.
+//! Prints the sample diagrams of the tests as one HTML page, for reviewing a change by eye:
+//! `sheet WIDTH THEME LANGUAGE [NAME…]`.
 
 #[allow(dead_code, reason = "tests use more of it")]
 #[path = "../tests/diagram/samples.rs"]

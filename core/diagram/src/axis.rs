@@ -1,4 +1,5 @@
-//! The time axis of a diagram: either to scale, or with equal spacing between the times at which something happens.
+//! The time axis of a diagram: either to scale, or with equal spacing between the times at which
+//! something happens.
 
 use crate::canvas::Canvas;
 use crate::svg::{Colour, Font, Style};
@@ -22,7 +23,8 @@ impl Axis {
         Self::evenly_spaced(&[], window, edges)
     }
 
-    /// Creates an axis on which consecutive endpoints of `intervals` are evenly spaced. Gaps that no interval covers are narrower.
+    /// Creates an axis on which consecutive endpoints of `intervals` are evenly spaced. Gaps that
+    /// no interval covers are narrower.
     pub fn evenly_spaced(
         intervals: &[[i64; 2]],
         window: (i64, i64),
@@ -92,7 +94,8 @@ impl Axis {
     }
 }
 
-/// Returns the multiples of 1, 2 or 5 times a power of ten that divide `first..=last` into at most `max_intervals` intervals.
+/// Returns the multiples of 1, 2 or 5 times a power of ten that divide `first..=last` into at most
+/// `max_intervals` intervals.
 fn tick_times(first: i64, last: i64, max_intervals: usize) -> Vec<i64> {
     let first = i128::from(first);
     let last = i128::from(last);

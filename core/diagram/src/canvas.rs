@@ -5,7 +5,8 @@ use crate::{Severity, Stop, Theme};
 use std::ops::{Deref, DerefMut};
 
 impl Colour {
-    /// Returns the colour for the `number`th distinct value or message kind. `Class2` is skipped, because it is too close to the red of a violation.
+    /// Returns the colour for the `number`th distinct value or message kind. `Class2` is skipped,
+    /// because it is too close to the red of a violation.
     pub(crate) fn categorical(number: usize) -> Self {
         [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6]
             [number % 6]
@@ -71,7 +72,8 @@ impl Canvas {
         self.svg.text(x, baseline(y, font), text_style(font, colour).middle(), text);
     }
 
-    /// Draws `text` at the first free position of `candidates`, shifted sideways to fit the picture. Returns `false` and draws nothing if none is free.
+    /// Draws `text` at the first free position of `candidates`, shifted sideways to fit the
+    /// picture. Returns `false` and draws nothing if none is free.
     pub fn label(
         &mut self,
         candidates: &[(f64, f64)],
@@ -139,7 +141,8 @@ impl Canvas {
         );
     }
 
-    /// Wraps the output of `draw` in an SVG group with `data-part` set to `name`, by which a page or a test finds it.
+    /// Wraps the output of `draw` in an SVG group with `data-part` set to `name`, by which a page
+    /// or a test finds it.
     pub fn named_group(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
         draw(self);

@@ -16,7 +16,8 @@ use switchyard_text::{capitalised, count, translate};
 /// The explanation of a recording's verdict, in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Caption {
-    /// Whether the checked property holds; `None` if nothing was checked or the checker cannot decide.
+    /// Whether the checked property holds; `None` if nothing was checked or the checker cannot
+    /// decide.
     pub holds: Option<bool>,
     /// The verdict and its most direct reason.
     pub headline: String,
@@ -28,7 +29,8 @@ pub struct Caption {
     pub facts: Vec<String>,
 }
 
-/// Builds the caption of a recording. A violation that the recording itself reports becomes the headline, and the headline of `history_caption` then becomes one of the facts.
+/// Builds the caption of a recording. A violation that the recording itself reports becomes the
+/// headline, and the headline of `history_caption` then becomes one of the facts.
 pub(crate) fn from_recording(
     recording: &Recording,
     history_caption: Option<Caption>,

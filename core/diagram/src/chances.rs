@@ -1,4 +1,5 @@
-//! A chart of the probability that a run fails, against the time from which random continuations (futures) of the run were sampled.
+//! A chart of the probability that a run fails, against the time from which random continuations
+//! (futures) of the run were sampled.
 
 use crate::axis::Axis;
 use crate::canvas::Canvas;
@@ -15,7 +16,9 @@ const CAUSES_MAX: usize = 6;
 const TOP: f64 = 28.0;
 const BOTTOM: f64 = 178.0;
 
-/// Returns the index in `curve` from which all sampled continuations fail, at that point and every later one. If there is none, returns the index at the end of the steepest rise between two points, or `None` if the probability never rises.
+/// Returns the index in `curve` from which all sampled continuations fail, at that point and every
+/// later one. If there is none, returns the index at the end of the steepest rise between two
+/// points, or `None` if the probability never rises.
 pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
     let certain_count = curve.iter().rev().take_while(|estimate| is_certain(estimate)).count();
     if certain_count > 0 {
@@ -28,7 +31,8 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
         .max_by(|&a, &b| rise(a).total_cmp(&rise(b)))
 }
 
-/// Draws the failure probability over time, with the point of no return marked. Each point is a keyboard-focusable [`Stop`] that lists its causes.
+/// Draws the failure probability over time, with the point of no return marked. Each point is a
+/// keyboard-focusable [`Stop`] that lists its causes.
 pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let (language, time_format) =
         (options.language, TimeFormat { scale, decimals: 0, language: options.language });

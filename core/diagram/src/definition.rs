@@ -1,7 +1,7 @@
 //! The name and the definition of each consistency model.
 //!
-//! Sources: Herlihy and Wing 1990; Lamport 1979; Bouajjani et al. 2017 for the three meanings of causal; Terry et al.
-//! 1994 for sessions; Adya 1999 for isolation.
+//! Sources: Herlihy and Wing 1990; Lamport 1979; Bouajjani et al. 2017 for the three meanings of
+//! causal; Terry et al. 1994 for sessions; Adya 1999 for isolation.
 
 use crate::{Text, text};
 use switchyard_history::causal::Causal;

@@ -1,4 +1,5 @@
-//! The result of a model check, as plain data. The `laboratory` crate produces it, and the web page displays it without linking the simulator.
+//! The result of a model check, as plain data. The `laboratory` crate produces it, and the web page
+//! displays it without linking the simulator.
 
 use crate::Text;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,5 @@
-//! The frame around a picture: only the `svg` element when embedded in a page, plus the caption and legend in a standalone file.
+//! The frame around a picture: only the `svg` element when embedded in a page, plus the caption and
+//! legend in a standalone file.
 
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, FONT_FAMILY, Font, Style, escaped, number};
@@ -106,7 +107,8 @@ fn width(options: &Options) -> f64 {
     options.width.clamp(240, 4000).into()
 }
 
-/// Draws the caption's reasons and facts and the legend, and returns the y coordinate below them. Questions go beside their answers if there is enough width, and above them otherwise.
+/// Draws the caption's reasons and facts and the legend, and returns the y coordinate below them.
+/// Questions go beside their answers if there is enough width, and above them otherwise.
 fn footer(
     canvas: &mut Canvas,
     mut y: f64,
@@ -137,7 +139,8 @@ fn footer(
     paragraph(canvas, (0.0, y + 2.0), Font::plain(12.0), Colour::Soft, legend)
 }
 
-/// Draws wrapped text from the top-left corner `(x, y)` to the right edge, and returns the y coordinate below it.
+/// Draws wrapped text from the top-left corner `(x, y)` to the right edge, and returns the y
+/// coordinate below it.
 fn paragraph(
     canvas: &mut Canvas,
     (x, mut y): (f64, f64),

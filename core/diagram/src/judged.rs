@@ -8,7 +8,8 @@ use crate::{Caption, Drawing, Language, Options, Recording, View, caption, messa
 use switchyard_history::{Consistency, Criterion, Error, Holds, Question, Verdict, Work};
 use switchyard_text::translate;
 
-/// A recording with the verdict of a consistency check. The check runs once, and the result can be drawn any number of times.
+/// A recording with the verdict of a consistency check. The check runs once, and the result can be
+/// drawn any number of times.
 #[derive(Clone, Debug)]
 pub struct Judged {
     /// The recorded events.
@@ -19,15 +20,18 @@ pub struct Judged {
     pub consistency: Option<Consistency>,
     criterion: Option<Criterion>,
     index: HistoryIndex,
-    /// The verdict used for captions and pictures. For linearizability, its order omits reads that are answered after the violation.
+    /// The verdict used for captions and pictures. For linearizability, its order omits reads that
+    /// are answered after the violation.
     explained: Option<Verdict>,
 }
 
 impl Judged {
-    /// Checks the recording's history, if it has one. `consistency` overrides the model in [`Recording::question`].
+    /// Checks the recording's history, if it has one. `consistency` overrides the model in
+    /// [`Recording::question`].
     ///
     /// # Errors
-    /// Returns an error if the model is not defined for some operation, located at the first such operation.
+    /// Returns an error if the model is not defined for some operation, located at the first such
+    /// operation.
     pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
         Self::with_criterion(recording, consistency.map(Criterion::Plain))
     }
@@ -54,7 +58,9 @@ impl Judged {
         let question = recording.question.unwrap_or_else(|| Question::about(history));
         let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
         let consistency = criterion.consistency();
-        // Replicas have been compared only if the recording itself asks for eventual consistency. The question's `work`, otherwise a search budget, then encodes the result of the comparison.
+        // Replicas have been compared only if the recording itself asks for eventual consistency.
+        // The question's `work`, otherwise a search budget, then encodes the result of the
+        // comparison.
         let work =
             match [question.consistency, consistency].map(|model| model == Consistency::EVENTUAL) {
                 [false, true] => Work(0),
@@ -81,14 +87,16 @@ impl Judged {
         Self::with_criterion(recording, criterion)
     }
 
-    /// Returns the exact model that was checked, which [`Self::consistency`] approximates, or `None` if there is no history.
+    /// Returns the exact model that was checked, which [`Self::consistency`] approximates, or
+    /// `None` if there is no history.
     pub fn criterion(&self) -> Option<Criterion> {
         self.criterion
     }
 
     /// Returns the explanation of the verdict in `language`.
     pub fn caption(&self, language: Language) -> Caption {
-        // Diverged replicas alone decide eventual consistency, so the history's verdict is then omitted.
+        // Diverged replicas alone decide eventual consistency, so the history's verdict is then
+        // omitted.
         let has_diverged =
             self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
         let history_caption =
@@ -128,7 +136,8 @@ impl Judged {
         self.index.keys.iter().map(labels::key_name).collect()
     }
 
-    /// Returns whether [`View::Operations`] shows one key at a time, so that [`Options::key`] makes a difference.
+    /// Returns whether [`View::Operations`] shows one key at a time, so that [`Options::key`] makes
+    /// a difference.
     pub fn shows_one_key(&self) -> bool {
         self.index.keys.len() > 1 && !self.consistency.is_some_and(labels::spans_keys)
     }
@@ -159,7 +168,8 @@ impl Judged {
         frame::finish(picture, &self.caption(language), options)
     }
 
-    /// Returns consecutive time ranges for [`Options::window`] that cover the whole view, each about as full as a picture can be.
+    /// Returns consecutive time ranges for [`Options::window`] that cover the whole view, each
+    /// about as full as a picture can be.
     pub fn pages(&self, options: &Options) -> Vec<(i64, i64)> {
         let Recording { marks, messages, spans, history, .. } = &self.recording;
         let (starts, size): (Vec<_>, _) = match options.view {

@@ -23,7 +23,8 @@ pub(crate) fn spans_keys(consistency: Consistency) -> bool {
     !matches!(consistency, Consistency::Linearizable | Consistency::BoundedStaleness)
 }
 
-/// Formats a key for display. A numeric key gets a `#` so that it is not mistaken for a value, and a path loses its quotes.
+/// Formats a key for display. A numeric key gets a `#` so that it is not mistaken for a value, and
+/// a path loses its quotes.
 pub(crate) fn key_name(key: &Value) -> String {
     match key {
         Value::Int(_) => format!("#{key}"),

@@ -1,6 +1,8 @@
-//! A space-time diagram (Lamport 1978): a lane (column) for each node, time running down, and messages as arrows.
+//! A space-time diagram (Lamport 1978): a lane (column) for each node, time running down, and
+//! messages as arrows.
 //!
-//! Marks (point events) and spans are always labelled. A message is labelled only if there is free space, but always has a description for keyboard navigation.
+//! Marks (point events) and spans are always labelled. A message is labelled only if there is free
+//! space, but always has a description for keyboard navigation.
 
 mod scene;
 mod notes;
@@ -33,7 +35,8 @@ struct Diagram<'r> {
     time_format: TimeFormat,
 }
 
-/// Draws the diagram. `cited` holds the operations that the caption mentions, as marks, and `focus` holds their times.
+/// Draws the diagram. `cited` holds the operations that the caption mentions, as marks, and `focus`
+/// holds their times.
 pub(crate) fn draw(
     recording: &Recording,
     cited: &[Mark],
@@ -90,7 +93,8 @@ pub(crate) fn draw(
     Picture { canvas, height, stops, window, full_range, legend: diagram.legend() }
 }
 
-/// Draws the lane names, alternating between two lines if they are wider than their columns. Returns the y coordinate below them.
+/// Draws the lane names, alternating between two lines if they are wider than their columns.
+/// Returns the y coordinate below them.
 fn draw_names(canvas: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f64 {
     let fit = |font: Font| names.iter().all(|name| font.width(name) <= columns.width - 2.0);
     let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(10.5) };
@@ -134,7 +138,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// Draws the events and returns their keyboard focus stops in time order. Text boxes are drawn over the arrows.
+    /// Draws the events and returns their keyboard focus stops in time order. Text boxes are drawn
+    /// over the arrows.
     fn draw_stops(&self, canvas: &mut Canvas) -> Vec<Stop> {
         let mut events = Vec::new();
         let mut stops = Vec::new();
@@ -228,7 +233,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// Draws the bar of a span, shifted slightly to the right if it begins within other spans on its lane.
+    /// Draws the bar of a span, shifted slightly to the right if it begins within other spans on
+    /// its lane.
     fn draw_span(&self, canvas: &mut Canvas, index: usize) {
         let span = self.scene.spans[index];
         let enclosing = self.scene.spans[..index]

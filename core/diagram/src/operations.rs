@@ -1,6 +1,9 @@
-//! A diagram of a history. Each client has a row and each operation a bar. Points show the order in which operations take effect, and a coloured band shows the object's value. A vertical violation line marks the time after which no valid order exists.
+//! A diagram of a history. Each client has a row and each operation a bar. Points show the order in
+//! which operations take effect, and a coloured band shows the object's value. A vertical violation
+//! line marks the time after which no valid order exists.
 //!
-//! In a crowded picture the bars lose their labels first, and then the points their numbers. The violation line, the operations that violate the model and the band are always drawn.
+//! In a crowded picture the bars lose their labels first, and then the points their numbers. The
+//! violation line, the operations that violate the model and the band are always drawn.
 
 mod index;
 mod scene;
@@ -53,7 +56,8 @@ impl<'h> JudgedHistory<'h> {
         requested.or(keys.first()).filter(|_| keys.len() == 1 || !spans_keys(self.consistency))
     }
 
-    /// Returns the times that should be visible: the calls of the operations that the caption mentions, followed by the response that violates the model.
+    /// Returns the times that should be visible: the calls of the operations that the caption
+    /// mentions, followed by the response that violates the model.
     pub fn focus(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
         let mentioned = || {
@@ -72,7 +76,8 @@ impl<'h> JudgedHistory<'h> {
         mentioned().map(|operation| operation.called).chain([last]).collect()
     }
 
-    /// Returns a mark for each operation that the caption mentions, at its response time on the lane named after its client.
+    /// Returns a mark for each operation that the caption mentions, at its response time on the
+    /// lane named after its client.
     pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
         let labels = Labels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
@@ -201,7 +206,8 @@ fn draw_bars(
     layout: &RowLayout,
     colours: &[Colour],
 ) -> Vec<Stop> {
-    // Keyboard navigation visits the ordered operations first, then the violating ones, then the rest.
+    // Keyboard navigation visits the ordered operations first, then the violating ones, then the
+    // rest.
     let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
     if !judged.verdict.order.is_empty() {
         sequence.sort_by_key(|&bar| {
@@ -232,7 +238,8 @@ fn draw_bars(
     sequence.into_iter().enumerate().map(stop).collect()
 }
 
-/// Draws a line from each point down to the value band. In a crowded picture, only points that change the value get one.
+/// Draws a line from each point down to the value band. In a crowded picture, only points that
+/// change the value get one.
 fn draw_guide_lines(
     canvas: &mut Canvas,
     judged: &JudgedHistory,
@@ -253,7 +260,8 @@ fn draw_guide_lines(
 }
 
 fn draw_points(canvas: &mut Canvas, scene: &Scene, layout: &RowLayout) {
-    // An unanswered operation can take effect after the end of its bar, so connect such a point to its bar.
+    // An unanswered operation can take effect after the end of its bar, so connect such a point to
+    // its bar.
     for (point, area) in layout.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
         if point.x > area.right() + 1.0 {
             let x = area.middle().0;

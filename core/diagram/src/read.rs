@@ -24,7 +24,8 @@ const BYTES_MAX: usize = 32_000_000;
 const TEXT_MAX: usize = 300;
 const START: Place = Place { line: 1, column: 1 };
 
-/// Options for reading a ShiViz log. The default reads the first execution, using the log's own regular expression or layout.
+/// Options for reading a ShiViz log. The default reads the first execution, using the log's own
+/// regular expression or layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Selection {
@@ -42,7 +43,8 @@ pub fn read(text: &str) -> Result<Recording, Error> {
     read_with(text, &Selection::default())
 }
 
-/// Reads `text` like [`read()`], with a choice of the execution and regular expression for a ShiViz log.
+/// Reads `text` like [`read()`], with a choice of the execution and regular expression for a ShiViz
+/// log.
 ///
 /// # Errors
 /// Returns an error if `text` is invalid, like [`read()`], or if it lacks the selected execution.
@@ -98,7 +100,8 @@ fn position_at(text: &str, start: Place, offset: usize) -> Place {
     }
 }
 
-/// Converts a parse error in `json`, which begins at `start`. `serde_json` counts columns in bytes and repeats the position in its message, so both are adjusted.
+/// Converts a parse error in `json`, which begins at `start`. `serde_json` counts columns in bytes
+/// and repeats the position in its message, so both are adjusted.
 fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
     let line_offset: usize =
         json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();

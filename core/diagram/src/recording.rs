@@ -4,7 +4,8 @@ use crate::Text;
 use serde::{Deserialize, Serialize};
 use switchyard_history::{History, Question};
 
-/// The nodes of a run or trace, their events, and the messages between them. Marks, messages and spans refer to nodes by their index in `lanes`.
+/// The nodes of a run or trace, their events, and the messages between them. Marks, messages and
+/// spans refer to nodes by their index in `lanes`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Recording {
     /// The unit of all times.
@@ -13,7 +14,8 @@ pub struct Recording {
     pub lanes: Vec<String>,
     /// The point events, in time order.
     pub marks: Vec<Mark>,
-    /// The index of the message whose arrival caused each mark, if one did. Empty if causes are unknown.
+    /// The index of the message whose arrival caused each mark, if one did. Empty if causes are
+    /// unknown.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub causes: Vec<Option<usize>>,
     /// The messages, in order of sending.
@@ -22,7 +24,8 @@ pub struct Recording {
     pub spans: Vec<Span>,
     /// The clients' operations and their results, in the same time unit.
     pub history: Option<History>,
-    /// The model that the history is checked against; `None` selects the history's default. A recording with neither a question nor a history was not checked at all.
+    /// The model that the history is checked against; `None` selects the history's default. A
+    /// recording with neither a question nor a history was not checked at all.
     #[serde(skip)]
     pub question: Option<Question>,
     /// A violation that the history does not show, such as two leaders in one term.
@@ -105,7 +108,8 @@ pub struct Span {
 }
 
 impl Span {
-    /// The suffix of the English text of a trace's span that was still open. The `to` of such a span is the end of the trace.
+    /// The suffix of the English text of a trace's span that was still open. The `to` of such a
+    /// span is the end of the trace.
     pub(crate) const NO_END: &str = " (no end)";
 }
 

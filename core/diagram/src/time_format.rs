@@ -1,4 +1,5 @@
-//! Formatting of times and durations. Times in sentences are exact, so two different times never read the same.
+//! Formatting of times and durations. Times in sentences are exact, so two different times never
+//! read the same.
 
 use crate::{Language, Recording, Scale, Span};
 use switchyard_text::{count, translate};
@@ -36,7 +37,8 @@ impl TimeFormat {
         format!("{} {unit}", format_decimal(nanoseconds, decimals))
     }
 
-    /// Formats `time` for an axis whose ticks are not round numbers, rounded to about a hundredth of `window` or finer.
+    /// Formats `time` for an axis whose ticks are not round numbers, rounded to about a hundredth
+    /// of `window` or finer.
     pub fn rounded_tick(self, time: i64, window: (i64, i64)) -> String {
         let unit = 10_i64.pow((window.1.abs_diff(window.0) / 100).max(1).ilog10());
         let is_integral = matches!(self.scale, Scale::Steps)
@@ -48,7 +50,8 @@ impl TimeFormat {
         })
     }
 
-    /// Formats `time` for a sentence, such as `83 ms`, `step 3` or `time 7`. Chinese sentences put spaces around it.
+    /// Formats `time` for a sentence, such as `83 ms`, `step 3` or `time 7`. Chinese sentences put
+    /// spaces around it.
     pub fn timestamp(self, time: i64) -> String {
         let tick = self.tick(time);
         match self.scale {
@@ -76,7 +79,8 @@ impl TimeFormat {
         }
     }
 
-    /// Formats the duration of a finished span of a trace to 3 significant digits, and returns `None` for other spans. Only traces use nanoseconds.
+    /// Formats the duration of a finished span of a trace to 3 significant digits, and returns
+    /// `None` for other spans. Only traces use nanoseconds.
     pub fn span_duration(self, span: &Span) -> Option<String> {
         let is_measured = self.scale == Scale::Nanoseconds && !span.text.en.ends_with(Span::NO_END);
         is_measured.then(|| match span.to.saturating_sub(span.from) {

@@ -18,7 +18,9 @@ pub(crate) struct WindowBudget {
 }
 
 impl WindowBudget {
-    /// Chooses the time range to show. `starts` holds the events' start times in ascending order, and `focus` the important times. Unless a range is `requested`, the last time in `focus` is always included, and the others as far as the budget reaches back from it.
+    /// Chooses the time range to show. `starts` holds the events' start times in ascending order,
+    /// and `focus` the important times. Unless a range is `requested`, the last time in `focus` is
+    /// always included, and the others as far as the budget reaches back from it.
     pub fn window(
         self,
         starts: &[i64],
@@ -67,7 +69,8 @@ impl WindowBudget {
     }
 }
 
-/// Splits `full_range` into windows that each hold `size` of `starts`. Events that start at the same instant stay together.
+/// Splits `full_range` into windows that each hold `size` of `starts`. Events that start at the
+/// same instant stay together.
 pub(crate) fn pages(mut starts: Vec<i64>, size: usize, full_range: (i64, i64)) -> Vec<(i64, i64)> {
     starts.sort_unstable();
     let mut bounds: Vec<_> =
@@ -77,7 +80,8 @@ pub(crate) fn pages(mut starts: Vec<i64>, size: usize, full_range: (i64, i64)) -
     bounds.iter().copied().zip(bounds.iter().copied().skip(1).chain([full_range.1])).collect()
 }
 
-/// Returns a legend sentence about the visible time range, or an empty string if everything is shown.
+/// Returns a legend sentence about the visible time range, or an empty string if everything is
+/// shown.
 pub(crate) fn describe(
     time_format: TimeFormat,
     window: (i64, i64),

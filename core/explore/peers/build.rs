@@ -1,4 +1,5 @@
-//! Copies the example models from the `stateright` package, without their `main` functions, for use with `include!`.
+//! Copies the example models from the `stateright` package, without their `main` functions, for use
+//! with `include!`.
 
 use std::error::Error;
 use std::path::Path;

@@ -4,13 +4,15 @@ use crate::Model;
 
 /// A model whose paths can be written down and drawn.
 pub trait Describe: Model {
-    /// Returns the node names, one per lane of a sequence diagram. A [`Description`] refers to nodes by their index in this list.
+    /// Returns the node names, one per lane of a sequence diagram. A [`Description`] refers to
+    /// nodes by their index in this list.
     fn lanes(&self) -> Vec<String>;
 
     /// Describes `step`, which is enabled in the state `before`.
     fn tell(&self, before: &Self::State, step: &Self::Step) -> Description;
 
-    /// Returns the sender, receiver and label of each message that is in flight before the first step.
+    /// Returns the sender, receiver and label of each message that is in flight before the first
+    /// step.
     fn sent_at_start(&self) -> Vec<(usize, usize, String)> {
         Vec::new()
     }
@@ -19,7 +21,8 @@ pub trait Describe: Model {
 /// A description of one step. A message has the same label when it is sent and when it is received.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Description {
-    /// The step as written in a file, such as `deliver Prepare S1 S2`. The text is unique among a state's steps.
+    /// The step as written in a file, such as `deliver Prepare S1 S2`. The text is unique among a
+    /// state's steps.
     pub words: String,
     /// The index of the node that acts.
     pub lane: usize,

@@ -1,8 +1,9 @@
 //! Fingerprints: a hash of 64 bits that identifies a state.
 //!
-//! The hashers of `std`, foldhash and xxHash take a `usize` at the host's width, so that every length and every enum's
-//! tag would differ between wasm32 and x86_64. This one widens each integer to 64 bits, and spends one folded
-//! multiplication on it, as wyhash does. It does not resist chosen inputs.
+//! The hashers of `std`, foldhash and xxHash take a `usize` at the host's width, so that every
+//! length and every enum's tag would differ between wasm32 and x86_64. This one widens each integer
+//! to 64 bits, and spends one folded multiplication on it, as wyhash does. It does not resist
+//! chosen inputs.
 
 use std::hash::{Hash, Hasher};
 
@@ -25,7 +26,8 @@ pub(crate) fn mix(word: u64) -> u64 {
 
 struct FoldHasher(u64);
 
-/// Defines `Hasher` methods that widen an integer to 64 bits. The default methods for signed integers call these.
+/// Defines `Hasher` methods that widen an integer to 64 bits. The default methods for signed
+/// integers call these.
 macro_rules! widened {
     ($($method:ident: $integer:ty),*) => {$(
         #[inline]

@@ -1,6 +1,8 @@
 //! A model checker: it visits every state of a small system, breadth first.
 //!
-//! A [`Model`] defines states and transitions, and [`explore`] tries all of them. [`two_phase_commit`] and [`paxos`] are two models whose state counts are known from other checkers.
+//! A [`Model`] defines states and transitions, and [`explore`] tries all of them.
+//! [`two_phase_commit`] and [`paxos`] are two models whose state counts are known from other
+//! checkers.
 //!
 //! ```
 //! use switchyard_explore::{Limits, explore, two_phase_commit::TwoPhaseCommit};

@@ -15,13 +15,16 @@ pub trait Model: Sync {
     /// Returns the initial state.
     fn start(&self) -> Self::State;
 
-    /// Appends the steps that are enabled in `state` to `steps`, in an order that depends only on the state.
+    /// Appends the steps that are enabled in `state` to `steps`, in an order that depends only on
+    /// the state.
     fn steps(&self, state: &Self::State, steps: &mut Vec<Self::Step>);
 
-    /// Returns the state after the enabled `step`, or `None` if the step changes nothing or leaves the model's bounds.
+    /// Returns the state after the enabled `step`, or `None` if the step changes nothing or leaves
+    /// the model's bounds.
     fn next(&self, state: &Self::State, step: &Self::Step) -> Option<Self::State>;
 
-    /// Returns a hash that is equal for equivalent states. Under symmetry reduction, states that differ only in node names are equivalent.
+    /// Returns a hash that is equal for equivalent states. Under symmetry reduction, states that
+    /// differ only in node names are equivalent.
     fn fingerprint(&self, state: &Self::State) -> u64;
 
     /// Returns the properties to check.

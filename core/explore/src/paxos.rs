@@ -1,12 +1,14 @@
-//! Single-decree Paxos (Lamport, "Paxos Made Simple") as a register that is written once, on three servers.
+//! Single-decree Paxos (Lamport, "Paxos Made Simple") as a register that is written once, on three
+//! servers.
 //!
-//! Each client puts its own value at its own server, and after the answer reads at the next server. A server that gets a
-//! `Put` leads one ballot: it collects promises from a majority, proposes the latest value that any of them has accepted
-//! or else its client's, and decides when a majority accepts. Only a server that knows the decision answers a read.
+//! Each client puts its own value at its own server, and after the answer reads at the next server.
+//! A server that gets a `Put` leads one ballot: it collects promises from a majority, proposes the
+//! latest value that any of them has accepted or else its client's, and decides when a majority
+//! accepts. Only a server that knows the decision answers a read.
 //!
-//! The network reorders and never duplicates. A message that its receiver would ignore stays in flight, so a lost message
-//! needs no step. Nothing crashes or retries. These are the choices of the example in the crate `stateright`, and the
-//! two have the same states.
+//! The network reorders and never duplicates. A message that its receiver would ignore stays in
+//! flight, so a lost message needs no step. Nothing crashes or retries. These are the choices of
+//! the example in the crate `stateright`, and the two have the same states.
 
 mod server;
 mod clients;
@@ -24,7 +26,8 @@ pub const CLIENTS_MIN: u8 = 1;
 /// The maximum number of clients, which is limited because a server leads only one ballot.
 pub const CLIENTS_MAX: u8 = SERVERS;
 
-/// The maximum number of messages in flight. A ballot has at most one for each of its three rounds and two peers, and one `PutOk`. The ballot's client has one more for its read.
+/// The maximum number of messages in flight. A ballot has at most one for each of its three rounds
+/// and two peers, and one `PutOk`. The ballot's client has one more for its read.
 const IN_FLIGHT_MAX: usize = 8 * CLIENTS_MAX as usize;
 
 /// The Paxos model and its settings.
@@ -47,11 +50,13 @@ impl Default for Paxos {
 pub struct State {
     servers: [Server; SERVERS as usize],
     clients: Clients,
-    /// The messages in flight. Invariant: sorted, so that the order of sending does not distinguish states.
+    /// The messages in flight. Invariant: sorted, so that the order of sending does not distinguish
+    /// states.
     network: ArrayVec<[Envelope; IN_FLIGHT_MAX]>,
 }
 
-/// A message in flight. Used as a step, it means the delivery of that message. Nodes are numbered from 0, servers first.
+/// A message in flight. Used as a step, it means the delivery of that message. Nodes are numbered
+/// from 0, servers first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Envelope {
     from: u8,
@@ -94,7 +99,9 @@ impl Paxos {
         self.clients.clamp(CLIENTS_MIN, CLIENTS_MAX)
     }
 
-    /// Returns the state after delivering `envelope` and the messages sent, or `None` if the receiver ignores it. Most messages are ignored, so the state is copied only after that check.
+    /// Returns the state after delivering `envelope` and the messages sent, or `None` if the
+    /// receiver ignores it. Most messages are ignored, so the state is copied only after that
+    /// check.
     #[inline(always)]
     fn deliver(&self, state: &State, envelope: &Envelope) -> Option<(State, Outbox)> {
         let to = usize::from(envelope.to);

@@ -40,7 +40,8 @@ pub struct Report<S> {
     pub transitions: u64,
     /// The number of steps from the initial state to the farthest state.
     pub depth: u32,
-    /// Whether all reachable states were visited: no limit, cancellation or counterexample ended the search.
+    /// Whether all reachable states were visited: no limit, cancellation or counterexample ended
+    /// the search.
     pub complete: bool,
     /// The result for each property, in the model's order.
     pub findings: Vec<Finding<S>>,
@@ -56,7 +57,8 @@ pub struct Finding<S> {
 }
 
 impl<S> Finding<S> {
-    /// Returns whether the property holds, given [`Report::complete`], or `None` if the search was inconclusive.
+    /// Returns whether the property holds, given [`Report::complete`], or `None` if the search was
+    /// inconclusive.
     pub fn holds(&self, complete: bool) -> Option<bool> {
         let found = self.path.is_some();
         (found || complete).then_some(found == (self.property.expect == Expect::Sometimes))

@@ -1,8 +1,11 @@
 //! Breadth-first search that keeps about ten bytes of each state, however large states are.
 //!
-//! Only a state's fingerprint is stored in [`Seen`], and its parent and step in the [`Tree`]. The frontier is not stored: its states are recomputed from the tree when they are expanded.
+//! Only a state's fingerprint is stored in [`Seen`], and its parent and step in the [`Tree`]. The
+//! frontier is not stored: its states are recomputed from the tree when they are expanded.
 //!
-//! A level is expanded in batches. Threads divide a batch among themselves and only read shared data. The caller's thread then inserts their results, ordered by parent and step. A single-threaded search uses the same order, so the report is the same.
+//! A level is expanded in batches. Threads divide a batch among themselves and only read shared
+//! data. The caller's thread then inserts their results, ordered by parent and step. A
+//! single-threaded search uses the same order, so the report is the same.
 
 mod worker;
 mod tree;
@@ -22,8 +25,9 @@ const BATCH_MAX: u64 = 8192;
 
 /// Visits the states of `model` in the order of their distance from the start.
 ///
-/// Ends after the level in which an `Always` or `Eventually` property is first refuted. `progress` is called on the
-/// caller's thread before each batch of at most 8,192 states, and returns false to cancel.
+/// Ends after the level in which an `Always` or `Eventually` property is first refuted. `progress`
+/// is called on the caller's thread before each batch of at most 8,192 states, and returns false to
+/// cancel.
 ///
 /// # Panics
 ///
@@ -98,7 +102,8 @@ struct Search<'a, M: Model> {
     open: OpenProperties,
     /// The keys of the tree's nodes.
     seen: Seen,
-    /// The fingerprints of the nodes' states. Present only if `Eventually` properties can give one state several nodes.
+    /// The fingerprints of the nodes' states. Present only if `Eventually` properties can give one
+    /// state several nodes.
     distinct: Option<Seen>,
     tree: Tree<M>,
     counts: Progress,
@@ -143,7 +148,8 @@ impl<M: Model> Search<'_, M> {
         level: &mut Level,
         progress: &mut dyn FnMut(Progress) -> bool,
     ) -> Result<(), Stopped> {
-        // The last level within the limit is expanded too, to learn whether anything lies beyond and which paths end.
+        // The last level within the limit is expanded too, to learn whether anything lies beyond
+        // and which paths end.
         let is_last = self.limits.depth.is_some_and(|limit| self.tree.depth() >= limit as usize);
         let mut has_more = false;
         let mut parents = 0..0;
@@ -172,7 +178,9 @@ impl<M: Model> Search<'_, M> {
         if has_more { Err(Stopped) } else { Ok(()) }
     }
 
-    /// Returns the parent indices of the batch that starts at `first`. Batches grow with the search, so that threads synchronise less often while candidates stay a small share of the memory.
+    /// Returns the parent indices of the batch that starts at `first`. Batches grow with the
+    /// search, so that threads synchronise less often while candidates stay a small share of the
+    /// memory.
     fn batch_from(&self, first: usize) -> Range<usize> {
         let size = (self.counts.states / BATCH_DIVISOR).clamp(BATCH_MIN, BATCH_MAX) as usize;
         first..self.tree.width().min(first + size)
@@ -197,7 +205,8 @@ impl<M: Model> Search<'_, M> {
         Ok(())
     }
 
-    /// Records the node at `position` as the example or counterexample of each undecided property in the bitset `properties`.
+    /// Records the node at `position` as the example or counterexample of each undecided property
+    /// in the bitset `properties`.
     fn settle(&mut self, properties: u64, position: Position) {
         for index in set_bits(properties) {
             if self.found[index].is_none() {

@@ -1,12 +1,17 @@
-//! Two-phase commit, after the specification `TwoPhase` in Gray and Lamport, "Consensus on Transaction Commit".
+//! Two-phase commit, after the specification `TwoPhase` in Gray and Lamport, "Consensus on
+//! Transaction Commit".
 //!
-//! Each resource manager either prepares and notifies the coordinator, or aborts by itself. The coordinator commits once it has every vote, and may abort at any time before. Managers follow its decision. A message stays in the network forever, so loss is modelled as never receiving it. Nothing crashes.
+//! Each resource manager either prepares and notifies the coordinator, or aborts by itself. The
+//! coordinator commits once it has every vote, and may abort at any time before. Managers follow
+//! its decision. A message stays in the network forever, so loss is modelled as never receiving it.
+//! Nothing crashes.
 
 use crate::{Describe, Description, Expect, Model, Property};
 
 /// The minimum number of resource managers.
 pub const MANAGERS_MIN: u8 = 1;
-/// The maximum number of resource managers. Without symmetry reduction, each one multiplies the state count by about six.
+/// The maximum number of resource managers. Without symmetry reduction, each one multiplies the
+/// state count by about six.
 pub const MANAGERS_MAX: u8 = 15;
 
 /// The two-phase commit model and its settings.
@@ -26,7 +31,8 @@ impl Default for TwoPhaseCommit {
     }
 }
 
-/// The state of the coordinator, the managers and the network. Each integer is a bitset of managers.
+/// The state of the coordinator, the managers and the network. Each integer is a bitset of
+/// managers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     /// The coordinator's decision, which is also a message to all.
@@ -128,7 +134,8 @@ impl Model for TwoPhaseCommit {
     fn fingerprint(&self, state: &State) -> u64 {
         let sets = [state.voted, state.counted, state.committed, state.aborted].map(u64::from);
         let managers = if self.symmetry {
-            // To ignore names, count the managers in each of the 12 local states, using 4 bits per count.
+            // To ignore names, count the managers in each of the 12 local states, using 4 bits per
+            // count.
             let kind =
                 |manager: u8| sets.iter().rev().fold(0, |kind, set| kind << 1 | set >> manager & 1);
             (0..self.manager_count()).map(|manager| 1 << (4 * kind(manager))).sum()

@@ -1,6 +1,8 @@
-//! Solvers for exercises on histories and stores. Each takes a case as JSON and returns the answer as JSON.
+//! Solvers for exercises on histories and stores. Each takes a case as JSON and returns the answer
+//! as JSON.
 //!
-//! This module only converts a case into a [`History`](crate::History) or into commands for a [`store`](crate::store). If a search exhausts its work budget, the answer is null.
+//! This module only converts a case into a [`History`](crate::History) or into commands for a
+//! [`store`](crate::store). If a search exhausts its work budget, the answer is null.
 
 mod json_input;
 mod linearizability;
@@ -14,7 +16,8 @@ use serde_json::Value as Json;
 /// An error in the input of an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The JSON path of the error, such as `steps[2][0]`. Empty if the error concerns the whole case.
+    /// The JSON path of the error, such as `steps[2][0]`. Empty if the error concerns the whole
+    /// case.
     pub path: String,
     /// A description of the error and of the expected input.
     pub message: String,
@@ -51,7 +54,8 @@ pub fn solve(kind: &str, case: &Json) -> Result<Json, Problem> {
 /// A callback that receives a JSON object and the key being looked up in it.
 type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 
-/// Solves a case like [`solve`], and calls `on_lookup` for each field lookup so that the caller can report unused fields.
+/// Solves a case like [`solve`], and calls `on_lookup` for each field lookup so that the caller can
+/// report unused fields.
 #[doc(hidden)]
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
     let case = JsonInput::case(case, on_lookup);

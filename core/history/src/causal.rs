@@ -1,11 +1,16 @@
-//! Causal consistency in its 3 variants, by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza, *On Verifying Causal
-//! Consistency* (POPL 2017).
+//! Causal consistency in its 3 variants, by the bad patterns of Bouajjani, Enea, Guerraoui and
+//! Hamza, *On Verifying Causal Consistency* (POPL 2017).
 //!
-//! The causal order consists of each client's program order, plus an edge from each write to its reads. A *competing write* of a read is another write of the same key in the read's causal past. To count as overwritten, it has to come before the write that the read returns.
+//! The causal order consists of each client's program order, plus an edge from each write to its
+//! reads. A *competing write* of a read is another write of the same key in the read's causal past.
+//! To count as overwritten, it has to come before the write that the read returns.
 //!
-//! - All three variants: the causal order is acyclic, no read of the initial value has a competing write, and no competing write is causally after the returned write.
-//! - Convergence: the order stays acyclic when the competing writes of all reads are ordered before the returned writes.
-//! - Memory: the order stays acyclic when that is done for one client's reads, repeatedly as the new edges enlarge their causal past.
+//! - All three variants: the causal order is acyclic, no read of the initial value has a competing
+//!   write, and no competing write is causally after the returned write.
+//! - Convergence: the order stays acyclic when the competing writes of all reads are ordered before
+//!   the returned writes.
+//! - Memory: the order stays acyclic when that is done for one client's reads, repeatedly as the
+//!   new edges enlarge their causal past.
 
 use crate::graph::Graph;
 use crate::reads_from::TracedHistory;
@@ -14,7 +19,8 @@ use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};
 use std::collections::BTreeMap;
 
-/// A variant of causal consistency. `Convergent` and `Memory` each imply `Weak`, but not each other.
+/// A variant of causal consistency. `Convergent` and `Memory` each imply `Weak`, but not each
+/// other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Causal {
     /// CC: each read is explained by some order of its causal past.
@@ -59,7 +65,8 @@ struct Checker<'t> {
     writes: Vec<BTreeMap<usize, Vec<usize>>>,
 }
 
-/// Vector clocks: for each operation and session, one more than the latest operation of the session in its past.
+/// Vector clocks: for each operation and session, one more than the latest operation of the session
+/// in its past.
 type Clocks = Vec<Vec<u32>>;
 
 impl<'t> Checker<'t> {
@@ -120,7 +127,8 @@ impl<'t> Checker<'t> {
         Ok(())
     }
 
-    /// Adds, for each read, an edge from each session's last competing write to the write that the read returns. Returns whether any edge was not already implied by `clocks`.
+    /// Adds, for each read, an edge from each session's last competing write to the write that the
+    /// read returns. Returns whether any edge was not already implied by `clocks`.
     fn order_competing_writes(
         &self,
         reads: impl Iterator<Item = usize>,

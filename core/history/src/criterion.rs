@@ -3,7 +3,8 @@
 use crate::transactions::{self, Isolation};
 use crate::{Consistency, Error, History, Question, Verdict, judge};
 
-/// A consistency model: a [`Consistency`], or one of the isolation levels that have no variant there.
+/// A consistency model: a [`Consistency`], or one of the isolation levels that have no variant
+/// there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Criterion {
@@ -16,7 +17,8 @@ pub enum Criterion {
 }
 
 impl Criterion {
-    /// Returns all models: first those for single operations, then the isolation levels from weakest to strongest.
+    /// Returns all models: first those for single operations, then the isolation levels from
+    /// weakest to strongest.
     pub fn all() -> impl Iterator<Item = Self> {
         let plain = |isolation: bool| {
             let all = Consistency::ALL.into_iter().map(|(_, consistency, _)| consistency);
@@ -65,7 +67,8 @@ impl Criterion {
     /// Checks a history against this model, within the bounds of `question`.
     ///
     /// # Errors
-    /// Returns an error if the model is not defined for an operation. The error points to the first such operation.
+    /// Returns an error if the model is not defined for an operation. The error points to the first
+    /// such operation.
     pub fn judge(self, history: &History, question: &Question) -> Result<Verdict, Error> {
         match self {
             Self::ReadUncommitted => transactions::read_uncommitted(history, question.work),

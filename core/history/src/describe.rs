@@ -1,4 +1,5 @@
-//! Rendering of a verdict as English text. Operations are identified by client and line, and values are shown without control characters.
+//! Rendering of a verdict as English text. Operations are identified by client and line, and values
+//! are shown without control characters.
 
 mod findings;
 
@@ -19,7 +20,8 @@ pub fn describe(history: &History, consistency: Consistency, verdict: &Verdict) 
     describe_as(history, consistency, consistency.name_and_adjective().1, verdict)
 }
 
-/// Describes `verdict` like [`describe`], with a custom `adjective` for a history that satisfies the model, such as "strictly serializable".
+/// Describes `verdict` like [`describe`], with a custom `adjective` for a history that satisfies
+/// the model, such as "strictly serializable".
 pub fn describe_as(
     history: &History,
     consistency: Consistency,
@@ -81,7 +83,8 @@ fn pluralise(number: usize, noun: &str) -> String {
 
 struct Describer<'h> {
     history: &'h History,
-    /// Whether several operations share a line, as in single-line JSON, so that locations need a column.
+    /// Whether several operations share a line, as in single-line JSON, so that locations need a
+    /// column.
     shares_lines: bool,
 }
 
@@ -244,7 +247,8 @@ fn accesses(parts: &[Access]) -> String {
     shown.chain((parts.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
 }
 
-/// Formats a duration in the history's time units as a decimal number, on the scale of the source file.
+/// Formats a duration in the history's time units as a decimal number, on the scale of the source
+/// file.
 fn duration(history: &History, units: i64) -> String {
     let decimals = history.decimals as usize;
     let digits = format!("{units:0width$}", width = decimals + 1);

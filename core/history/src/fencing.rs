@@ -1,6 +1,9 @@
 //! Fencing tokens (Kleppmann, *How to do distributed locking*, 2016).
 //!
-//! Each grant of a lock has a higher token than the earlier grants, and a write carries its client's latest token. A resource must not accept a write after accepting one with a higher token. A late write that arrives before the new holder's first write is not a violation, because the tokens are still in order.
+//! Each grant of a lock has a higher token than the earlier grants, and a write carries its
+//! client's latest token. A resource must not accept a write after accepting one with a higher
+//! token. A late write that arrives before the new holder's first write is not a violation, because
+//! the tokens are still in order.
 
 use crate::verdict::Finding;
 use crate::{Action, Error, History, Value, Verdict};
@@ -9,7 +12,8 @@ use std::collections::BTreeMap;
 /// Operations with their tokens, by key and in the order of their calls.
 type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
 
-/// Checks that fencing tokens are respected. A rejected write counts as failed, and a client that never held a lock has token 0.
+/// Checks that fencing tokens are respected. A rejected write counts as failed, and a client that
+/// never held a lock has token 0.
 ///
 /// # Errors
 /// Returns an error if a lock grant returns something other than an integer token.
@@ -57,7 +61,8 @@ fn find_duplicate(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     grants.iter().find_map(|&grant| Some([seen.insert(grant.1, grant)?, grant]))
 }
 
-/// Finds an operation and a second one that has a lower token, although it was called after the first had returned.
+/// Finds an operation and a second one that has a lower token, although it was called after the
+/// first had returned.
 fn find_decrease(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     let operations = &history.operations;
     let mut by_answer = tokens.to_vec();

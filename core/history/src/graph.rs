@@ -1,9 +1,11 @@
-//! Directed graphs with integer nodes: topological order, strongly connected components and shortest paths. None of the algorithms recurses.
+//! Directed graphs with integer nodes: topological order, strongly connected components and
+//! shortest paths. None of the algorithms recurses.
 
 use crate::work::{Exhausted, Work};
 use std::collections::{BTreeMap, VecDeque};
 
-/// A directed graph. Each edge has an integer label chosen by the caller, and paths are returned as lists of labels.
+/// A directed graph. Each edge has an integer label chosen by the caller, and paths are returned as
+/// lists of labels.
 #[derive(Clone)]
 pub(crate) struct Graph {
     /// The outgoing edges of each node, as `(target, label)`.
@@ -23,7 +25,8 @@ impl Graph {
         self.outgoing[node].iter().map(|(to, _)| *to)
     }
 
-    /// Returns the nodes in decreasing order of depth-first finishing time. If the graph is acyclic, this is a topological order.
+    /// Returns the nodes in decreasing order of depth-first finishing time. If the graph is
+    /// acyclic, this is a topological order.
     pub(crate) fn reverse_postorder(&self) -> Vec<usize> {
         let mut seen = vec![false; self.outgoing.len()];
         let mut finished = Vec::with_capacity(self.outgoing.len());
@@ -49,7 +52,8 @@ impl Graph {
         finished
     }
 
-    /// Returns the strongly connected component of each node (Kosaraju's algorithm). No edge leads to a lower-numbered component.
+    /// Returns the strongly connected component of each node (Kosaraju's algorithm). No edge leads
+    /// to a lower-numbered component.
     pub(crate) fn components(&self) -> Vec<usize> {
         let mut reversed = Self::new(self.outgoing.len());
         for (from, to) in self.edges().map(|(from, to, _)| (from, to)) {
@@ -83,7 +87,8 @@ impl Graph {
             .map(|return_path| [vec![label], return_path].concat()))
     }
 
-    /// Returns the edge labels of a shortest path from `start` to `goal`. `components` must be this graph's; components after the goal's are skipped.
+    /// Returns the edge labels of a shortest path from `start` to `goal`. `components` must be this
+    /// graph's; components after the goal's are skipped.
     pub(crate) fn path(
         &self,
         (start, goal): (usize, usize),

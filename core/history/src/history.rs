@@ -1,6 +1,7 @@
 //! The history data type: a list of operations, each with its client, call and response.
 //!
-//! An operation without a response may or may not have taken effect, at any time after its call. A failed operation is known not to have taken effect.
+//! An operation without a response may or may not have taken effect, at any time after its call. A
+//! failed operation is known not to have taken effect.
 
 use crate::{Model, Value};
 use serde::Serialize;
@@ -16,7 +17,8 @@ pub struct History {
     pub initial: Value,
     /// The names of the clients.
     pub clients: Vec<Value>,
-    /// The operations. Invariant: they are sorted by call time, and a client's completed operations do not overlap.
+    /// The operations. Invariant: they are sorted by call time, and a client's completed operations
+    /// do not overlap.
     pub operations: Vec<Operation>,
     /// Number of decimal places in timestamps, which are stored as fixed-point integers.
     pub decimals: u32,
@@ -37,7 +39,8 @@ pub struct Operation {
     pub outcome: Outcome,
     /// The time of the call.
     pub called: i64,
-    /// The time of the response. Invariant: not before `called`, and `None` exactly when the outcome is unknown.
+    /// The time of the response. Invariant: not before `called`, and `None` exactly when the
+    /// outcome is unknown.
     pub answered: Option<i64>,
     /// The position of the call in the source file.
     pub place: Place,
@@ -51,7 +54,8 @@ pub enum Action {
     Read,
     /// Replaces the object's value.
     Write(Value),
-    /// Compare-and-set: replaces the first value by the second, and returns false if the object holds a different value.
+    /// Compare-and-set: replaces the first value by the second, and returns false if the object
+    /// holds a different value.
     Cas(Value, Value),
     /// Appends a string to a string, or an item to a list.
     Append(Value),
@@ -65,7 +69,8 @@ pub enum Action {
     Contains(Value),
     /// Returns the number of items.
     Len,
-    /// Acquires a lock. Returns false if the lock is held, and may return a fencing token otherwise.
+    /// Acquires a lock. Returns false if the lock is held, and may return a fencing token
+    /// otherwise.
     Acquire,
     /// Frees a lock.
     Release,
@@ -89,7 +94,8 @@ pub enum Access {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Outcome {
-    /// The operation took effect and returned this value, which is nil for an action without a result.
+    /// The operation took effect and returned this value, which is nil for an action without a
+    /// result.
     Ok(Value),
     /// The operation did not take effect.
     Failed,
@@ -164,7 +170,8 @@ impl Operation {
         self.outcome == Outcome::Ok(Value::Flag(false))
     }
 
-    /// Returns whether the operation leaves unchanged every state that is consistent with its response.
+    /// Returns whether the operation leaves unchanged every state that is consistent with its
+    /// response.
     pub(crate) fn is_read_only(&self) -> bool {
         match &self.action {
             Action::Read | Action::Contains(_) | Action::Len => true,

@@ -9,13 +9,15 @@ use crate::{
     Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order,
 };
 
-/// Maximum number of transactions for which a search supplements cycle detection, by adding an order or a mismatch, or by deciding a case that cycles leave open.
+/// Maximum number of transactions for which a search supplements cycle detection, by adding an
+/// order or a mismatch, or by deciding a case that cycles leave open.
 const SEARCHED_MAX: usize = 200;
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
-    /// A total order that respects real time explains all responses. For transactions, this is strict serializability.
+    /// A total order that respects real time explains all responses. For transactions, this is
+    /// strict serializability.
     Linearizable,
     /// A total order that respects each client's order explains all responses.
     Sequential,
@@ -32,8 +34,8 @@ pub enum Consistency {
 }
 
 impl Consistency {
-    /// The models by name, each with the adjective for a history that satisfies it. [`Criterion::all`](crate::Criterion::all)
-    /// has 3 more.
+    /// The models by name, each with the adjective for a history that satisfies it.
+    /// [`Criterion::all`](crate::Criterion::all) has 3 more.
     pub const ALL: [(&str, Self, &str); 15] = [
         ("linearizable", Self::Linearizable, "linearizable"),
         ("sequential", Self::Sequential, "sequentially consistent"),
@@ -68,10 +70,13 @@ impl Consistency {
         ("serializable", Self::Isolation(Isolation::Serializable), "serializable"),
     ];
 
-    /// Eventual consistency, which every response satisfies. It is a property of replicas, which a history does not show. A caller that has not observed the replicas converge passes a [`Work`] budget of zero, which makes the verdict unknown.
+    /// Eventual consistency, which every response satisfies. It is a property of replicas, which a
+    /// history does not show. A caller that has not observed the replicas converge passes a
+    /// [`Work`] budget of zero, which makes the verdict unknown.
     pub const EVENTUAL: Self = Self::Session(&[]);
 
-    /// Looks up a model by its name in [`Self::ALL`] or in the Elle checker. Repeatable read maps to serializable, because they are equal without predicate reads.
+    /// Looks up a model by its name in [`Self::ALL`] or in the Elle checker. Repeatable read maps
+    /// to serializable, because they are equal without predicate reads.
     pub fn named(name: &str) -> Option<Self> {
         let name = match name {
             "strict-serializable" | "strong-serializable" => "linearizable",
@@ -114,7 +119,8 @@ pub struct Question {
 }
 
 impl Question {
-    /// Returns the default check for `history`: serializability for list appends, fencing for writes under a lock, and otherwise linearizability.
+    /// Returns the default check for `history`: serializability for list appends, fencing for
+    /// writes under a lock, and otherwise linearizability.
     pub fn about(history: &History) -> Self {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
         let consistency = if has_lists(history) {
@@ -133,7 +139,8 @@ impl Question {
 /// Checks `history` against the consistency model in `question`.
 ///
 /// # Errors
-/// Returns an error if the model is not defined for an operation. The error points to the first such operation.
+/// Returns an error if the model is not defined for an operation. The error points to the first
+/// such operation.
 pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
@@ -170,7 +177,8 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     {
         return Ok(serial);
     }
-    // A sequential order satisfies every weaker model, and needs neither values that are written once nor the store's order.
+    // A sequential order satisfies every weaker model, and needs neither values that are written
+    // once nor the store's order.
     order::sequential(history, work)
         .ok()
         .filter(|stronger| stronger.holds == Holds::Yes)
@@ -185,7 +193,8 @@ pub(crate) fn has_lists(history: &History) -> bool {
         .any(|access| matches!(access, Access::Append(..)))
 }
 
-/// Checks strict serializability. Cycle detection decides list-append histories of any length. The search places no restrictions on the written values, and explains a short history better.
+/// Checks strict serializability. Cycle detection decides list-append histories of any length. The
+/// search places no restrictions on the written values, and explains a short history better.
 fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let is_short = history.operations.len() <= SEARCHED_MAX;
     let by_cycles = || {
@@ -210,7 +219,8 @@ fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, E
     })
 }
 
-/// Returns whether reads can distinguish a key's initial version from all its other versions, which cycle detection requires.
+/// Returns whether reads can distinguish a key's initial version from all its other versions, which
+/// cycle detection requires.
 fn has_distinct_initial_versions(history: &History) -> bool {
     history.operations.iter().flat_map(Operation::accesses).all(|access| {
         let initial = history.initial_of(access.key());
@@ -222,7 +232,8 @@ fn has_distinct_initial_versions(history: &History) -> bool {
     })
 }
 
-/// Checks serializability by search, as sequential consistency with a separate client for each transaction.
+/// Checks serializability by search, as sequential consistency with a separate client for each
+/// transaction.
 fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let mut independent = history.clone();
     independent.clients = vec![Value::Nil; independent.operations.len()];

@@ -1,6 +1,8 @@
 //! Consistency checkers for histories, which record the calls and responses of client operations.
 //!
-//! The same history gives the same verdict on every platform. This crate uses no clock, thread, file or simulator, and every search stops with the verdict "unknown" when its [`Work`] budget runs out.
+//! The same history gives the same verdict on every platform. This crate uses no clock, thread,
+//! file or simulator, and every search stops with the verdict "unknown" when its [`Work`] budget
+//! runs out.
 //!
 //! ```
 //! use switchyard_history::{Holds, Question, judge, read};

@@ -1,6 +1,8 @@
 //! Sequential specifications: how an object responds when operations are applied one at a time.
 //!
-//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is held. [`Model::apply`] is the reference definition, and every optimisation in a search has to agree with it.
+//! A state is a [`Value`], such as a register's content, a queue's items, or whether a lock is
+//! held. [`Model::apply`] is the reference definition, and every optimisation in a search has to
+//! agree with it.
 
 use crate::{Access, Action, Operation, Value};
 use serde::Serialize;
@@ -81,11 +83,13 @@ impl Model {
         self.supports(action)
     }
 
-    /// Applies `operation` to `state`. Returns `false` if the recorded response is inconsistent with `state`, which must then be discarded.
+    /// Applies `operation` to `state`. Returns `false` if the recorded response is inconsistent
+    /// with `state`, which must then be discarded.
     pub fn apply(self, state: &mut Value, operation: &Operation) -> bool {
         let answer = operation.answer();
         let returns = |expected: &Value| answer.is_none_or(|answer| answer == expected);
-        // A set operation need not report whether it changed the set, but a reported flag must be correct.
+        // A set operation need not report whether it changed the set, but a reported flag must be
+        // correct.
         let reports = |changed: bool| answer != Some(&Value::Flag(!changed));
         let succeeds = |possible: bool| answer.is_none() || possible != operation.was_refused();
         match (&operation.action, state) {

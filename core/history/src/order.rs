@@ -1,8 +1,13 @@
-//! Linearizability and sequential consistency: one total order of all operations has to explain every response.
+//! Linearizability and sequential consistency: one total order of all operations has to explain
+//! every response.
 //!
-//! *Linearizable* (Herlihy and Wing 1990): the order puts a before b if a returned before b was called. This property is local, so each key is searched separately (Horn and Kroening 2015). *Sequential* (Lamport 1979): the order only respects each client's order. This property is not local: every key can pass while the whole history fails.
+//! *Linearizable* (Herlihy and Wing 1990): the order puts a before b if a returned before b was
+//! called. This property is local, so each key is searched separately (Horn and Kroening 2015).
+//! *Sequential* (Lamport 1979): the order only respects each client's order. This property is not
+//! local: every key can pass while the whole history fails.
 //!
-//! A response and a call at the same instant count as concurrent, unless they have the same client and key.
+//! A response and a call at the same instant count as concurrent, unless they have the same client
+//! and key.
 
 mod prefixes;
 mod automaton;
@@ -19,7 +24,8 @@ use key::KeySearch;
 use search::{DeadEnd, Search, SearchOutcome};
 use std::collections::BTreeMap;
 
-/// The work budget per operation that each key gets in the first round, which is enough for a search with little backtracking.
+/// The work budget per operation that each key gets in the first round, which is enough for a
+/// search with little backtracking.
 const FIRST_ROUND_WORK: u64 = 64;
 
 /// The precedence relation that an order has to respect.
@@ -31,7 +37,10 @@ enum OrderConstraints {
 
 /// Checks whether `history` is linearizable.
 ///
-/// Keys are searched round-robin with doubling work budgets, so a hard key does not hide a simple violation on another. The earliest violation found in a round is reported. If the budget runs out but a violation is already certain, it is reported without an order and with a caveat, because an earlier one may exist.
+/// Keys are searched round-robin with doubling work budgets, so a hard key does not hide a simple
+/// violation on another. The earliest violation found in a round is reported. If the budget runs
+/// out but a violation is already certain, it is reported without an order and with a caveat,
+/// because an earlier one may exist.
 ///
 /// # Errors
 /// Returns an error if the history's model does not support an operation.
@@ -119,7 +128,8 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
     )
 }
 
-/// Returns the indices of the successful operations, and of the operations without a response that could change the state.
+/// Returns the indices of the successful operations, and of the operations without a response that
+/// could change the state.
 fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     let mut relevant = Vec::with_capacity(history.operations.len());
     for (index, operation) in history.operations.iter().enumerate() {
@@ -139,14 +149,16 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     Ok(relevant)
 }
 
-/// Returns the prefix of `indices` that was called no later than `time`. Once a violation is known, only an earlier one matters.
+/// Returns the prefix of `indices` that was called no later than `time`. Once a violation is known,
+/// only an earlier one matters.
 fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> &'h [usize] {
     time.map_or(indices, |time| {
         &indices[..indices.partition_point(|&index| history.operations[index].called <= time)]
     })
 }
 
-/// Assigns each operation a linearization point midway between the earliest and latest times that `order` allows. Both bounds are non-decreasing along the order, so the midpoints are too.
+/// Assigns each operation a linearization point midway between the earliest and latest times that
+/// `order` allows. Both bounds are non-decreasing along the order, so the midpoints are too.
 fn points(history: &History, order: &[usize]) -> Vec<Point> {
     let mut earliest = i64::MIN;
     let earliest_point = |&operation: &usize| {
@@ -162,7 +174,8 @@ fn points(history: &History, order: &[usize]) -> Vec<Point> {
     points
 }
 
-/// Returns whether a linearization respects each client's order. It can fail to only where operations on two keys touch at one instant.
+/// Returns whether a linearization respects each client's order. It can fail to only where
+/// operations on two keys touch at one instant.
 fn keeps_client_order(history: &History, order: &[Point]) -> bool {
     let mut latest = vec![0; history.clients.len()];
     order.iter().all(|point| {

@@ -1,4 +1,5 @@
-//! Parsers for history files. The format is detected from the content, and the model is inferred from the operations.
+//! Parsers for history files. The format is detected from the content, and the model is inferred
+//! from the operations.
 //!
 //! | begins with | is |
 //! | --- | --- |
@@ -27,7 +28,8 @@ const LISTED_LINES_MAX: usize = 5;
 pub struct Reading {
     /// The parsed history.
     pub history: History,
-    /// The ascending numbers of the skipped lines: events of the nemesis (Jepsen's fault injector), other log messages, and a table's titles and totals.
+    /// The ascending numbers of the skipped lines: events of the nemesis (Jepsen's fault injector),
+    /// other log messages, and a table's titles and totals.
     pub left_out: Vec<usize>,
 }
 
@@ -51,7 +53,8 @@ impl Reading {
 /// Parses a history. Its model and initial value are inferred, and the caller may override them.
 ///
 /// # Errors
-/// Returns an error with line and column if `text` is not a history or has no operations. A file with only events of Jepsen's nemesis is accepted as an empty history.
+/// Returns an error with line and column if `text` is not a history or has no operations. A file
+/// with only events of Jepsen's nemesis is accepted as an empty history.
 pub fn read(text: &str) -> Result<History, Error> {
     read_all(text).map(|reading| reading.history)
 }
@@ -87,7 +90,8 @@ pub fn read_all(text: &str) -> Result<Reading, Error> {
     Ok(Reading { history, left_out })
 }
 
-/// Returns the lines of a table that contain text but no operation. Comments and the header (the last such line above the operations) are excluded.
+/// Returns the lines of a table that contain text but no operation. Comments and the header (the
+/// last such line above the operations) are excluded.
 fn skipped_lines(text: &str, history: &History) -> Vec<usize> {
     let mut rows: Vec<_> =
         history.operations.iter().map(|operation| operation.place.line).collect();
@@ -143,7 +147,9 @@ fn infer_model(operations: &[Operation]) -> Model {
     }
 }
 
-/// Infers a register's initial value, which files do not specify. Jepsen's registers start empty, while those of textbooks and Knossos start at 0. The result is 0 if some operation observes 0 and none observes an empty register.
+/// Infers a register's initial value, which files do not specify. Jepsen's registers start empty,
+/// while those of textbooks and Knossos start at 0. The result is 0 if some operation observes 0
+/// and none observes an empty register.
 fn infer_initial(history: &History) -> Value {
     let observed = || {
         history.operations.iter().filter(|operation| operation.answer().is_some()).flat_map(

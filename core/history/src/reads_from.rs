@@ -1,6 +1,7 @@
 //! A history of registers in which every read is traced to its write.
 //!
-//! Tracing requires that each value of a key is written only once. With repeated values, even checking causal consistency is NP-complete (Bouajjani, Enea, Guerraoui and Hamza 2017).
+//! Tracing requires that each value of a key is written only once. With repeated values, even
+//! checking causal consistency is NP-complete (Bouajjani, Enea, Guerraoui and Hamza 2017).
 
 use crate::history::NameInterner;
 use crate::verdict::Finding;
@@ -8,11 +9,14 @@ use crate::{Access, Action, Error, History, Outcome, Value};
 use std::collections::BTreeMap;
 
 pub(crate) struct TracedHistory {
-    /// Each client's operations that took effect. A write without a response is included if it was read. If its client continued, the write may have taken effect later, so it forms a separate session.
+    /// Each client's operations that took effect. A write without a response is included if it was
+    /// read. If its client continued, the write may have taken effect later, so it forms a separate
+    /// session.
     pub(crate) sessions: Vec<Vec<usize>>,
     /// The key that each operation writes.
     pub(crate) written_keys: Vec<Option<usize>>,
-    /// The keys that each operation reads, each with the write whose value it returns (`None` for the initial value).
+    /// The keys that each operation reads, each with the write whose value it returns (`None` for
+    /// the initial value).
     pub(crate) reads: Vec<Vec<(usize, Option<usize>)>>,
     pub(crate) key_count: usize,
     /// The first read of a value that was never written.

@@ -1,6 +1,10 @@
-//! Session guarantees (Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994).
+//! Session guarantees (Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*,
+//! 1994).
 //!
-//! A read observes the state after some *set* of writes, applied in the store's order. Each guarantee only forces writes into that set, so it suffices to check the smallest set: the writes that the read returns and all writes forced with them. The read is invalid if that set has a later write of one of its keys. The guarantees may each hold alone and still not hold together.
+//! A read observes the state after some *set* of writes, applied in the store's order. Each
+//! guarantee only forces writes into that set, so it suffices to check the smallest set: the writes
+//! that the read returns and all writes forced with them. The read is invalid if that set has a
+//! later write of one of its keys. The guarantees may each hold alone and still not hold together.
 
 use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
@@ -14,23 +18,28 @@ pub enum Guarantee {
     ReadYourWrites,
     /// A read observes all writes that its client has read before.
     MonotonicReads,
-    /// A read that observes a write also observes the writer's earlier writes, and the store orders those first.
+    /// A read that observes a write also observes the writer's earlier writes, and the store orders
+    /// those first.
     MonotonicWrites,
-    /// A read that observes a write also observes what the writer had read before it, and the store orders that first.
+    /// A read that observes a write also observes what the writer had read before it, and the store
+    /// orders that first.
     WritesFollowReads,
 }
 
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
 impl Guarantee {
-    /// All four guarantees. When one set of writes satisfies all of them, they amount to causal consistency.
+    /// All four guarantees. When one set of writes satisfies all of them, they amount to causal
+    /// consistency.
     pub const ALL: [Self; 4] = [ReadYourWrites, MonotonicReads, MonotonicWrites, WritesFollowReads];
 }
 
-/// Checks whether each read has one set of writes that satisfies all `guarantees`. `order` lists the history indices of the writes in the store's final order.
+/// Checks whether each read has one set of writes that satisfies all `guarantees`. `order` lists
+/// the history indices of the writes in the store's final order.
 ///
 /// # Errors
-/// Returns an error if a value is written twice, an operation is neither a read nor a write, or a write is missing from `order`.
+/// Returns an error if a value is written twice, an operation is neither a read nor a write, or a
+/// write is missing from `order`.
 pub fn check(
     history: &History,
     order: &[usize],
@@ -83,7 +92,8 @@ struct WriteSet {
 }
 
 impl Checker<'_> {
-    /// Returns the writes that `operation` implies: itself if `write_guarantee` is being checked, and the writes that it read if `read_guarantee` is.
+    /// Returns the writes that `operation` implies: itself if `write_guarantee` is being checked,
+    /// and the writes that it read if `read_guarantee` is.
     fn implied_writes(
         &self,
         operation: usize,
@@ -120,7 +130,8 @@ impl Checker<'_> {
 
     fn find_missed(&self, work: &mut Work) -> Result<Option<Finding>, Exhausted> {
         for session in &self.traced.sessions {
-            // The writes forced by the session's past only accumulate, while those added for one read apply only to that read.
+            // The writes forced by the session's past only accumulate, while those added for one
+            // read apply only to that read.
             let mut past = WriteSet {
                 latest: vec![None; self.traced.key_count],
                 followed: vec![0; self.traced.sessions.len()],

@@ -1,7 +1,8 @@
-//! Bounded staleness: in versions (Bailis et al., *Probabilistically Bounded Staleness*, 2012) and in time (Golab, Li
-//! and Shah, *Analyzing Consistency Properties for Fun and Profit*, 2011).
+//! Bounded staleness: in versions (Bailis et al., *Probabilistically Bounded Staleness*, 2012) and
+//! in time (Golab, Li and Shah, *Analyzing Consistency Properties for Fun and Profit*, 2011).
 //!
-//! A read misses the writes that are newer than its value and completed before it began. When two writes overlap, neither counts as newer, so a lag is never overstated.
+//! A read misses the writes that are newer than its value and completed before it began. When two
+//! writes overlap, neither counts as newer, so a lag is never overstated.
 
 use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
@@ -13,7 +14,8 @@ use crate::{Error, History, Verdict, Work};
 pub struct Bound {
     /// Maximum number of writes that a read may miss.
     pub versions: Option<usize>,
-    /// Maximum time from the completion of the first missed write to the read's call, in the history's units.
+    /// Maximum time from the completion of the first missed write to the read's call, in the
+    /// history's units.
     pub behind: Option<i64>,
 }
 
@@ -33,7 +35,8 @@ pub struct Lag {
 /// Returns the lag of every read in history order, or `None` if the work budget runs out.
 ///
 /// # Errors
-/// Returns an error if a value is written twice, a value is read but never written, or an operation is neither a read nor a write.
+/// Returns an error if a value is written twice, a value is read but never written, or an operation
+/// is neither a read nor a write.
 pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error> {
     let traced = TracedHistory::new(history)?;
     if let Some(Finding::ThinAir { read }) = traced.thin_air {
@@ -44,7 +47,8 @@ pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error
     Ok(measure(history, &traced, &mut work).ok())
 }
 
-/// Checks bounded staleness. Among the reads that exceed `bound`, the one that misses the most writes is reported.
+/// Checks bounded staleness. Among the reads that exceed `bound`, the one that misses the most
+/// writes is reported.
 ///
 /// # Errors
 /// Returns an error if a value is written twice, or if an operation is neither a read nor a write.

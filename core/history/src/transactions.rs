@@ -1,6 +1,11 @@
-//! Checks of isolation levels by finding dependency cycles (Adya, *Weak Consistency*, 1999; Kingsbury and Alvaro, *Elle*, 2020).
+//! Checks of isolation levels by finding dependency cycles (Adya, *Weak Consistency*, 1999;
+//! Kingsbury and Alvaro, *Elle*, 2020).
 //!
-//! Committed transactions depend on each other: ww from the writer of a version to the writer of the next, wr from the writer to a reader, and rw from a reader to the writer of the next version. A cycle has no serial order, and the kinds of its edges determine which isolation levels allow it. Predicates and client order are ignored, and real time counts only for [`strictly_serializable`].
+//! Committed transactions depend on each other: ww from the writer of a version to the writer of
+//! the next, wr from the writer to a reader, and rw from a reader to the writer of the next
+//! version. A cycle has no serial order, and the kinds of its edges determine which isolation
+//! levels allow it. Predicates and client order are ignored, and real time counts only for
+//! [`strictly_serializable`].
 
 mod versions;
 mod dependencies;
@@ -28,7 +33,8 @@ pub type VersionOrder = BTreeMap<Value, Vec<Value>>;
 pub enum Isolation {
     /// Read committed, which forbids Adya's anomalies G0 and G1.
     ReadCommitted,
-    /// Snapshot isolation: every dependency cycle has two consecutive anti-dependencies (Cerone and Gotsman 2016).
+    /// Snapshot isolation: every dependency cycle has two consecutive anti-dependencies (Cerone and
+    /// Gotsman 2016).
     Snapshot,
     /// Serializability, which forbids all dependency cycles.
     Serializable,
@@ -47,10 +53,13 @@ impl Anomaly {
 
 /// Checks an isolation level, and reports one example of each forbidden anomaly that occurs.
 ///
-/// If `order` is `None`, the version order of a list is inferred from its reads. Registers show only that a transaction's write follows what it read; if that leaves the order undetermined and no anomaly is found, the verdict is unknown.
+/// If `order` is `None`, the version order of a list is inferred from its reads. Registers show
+/// only that a transaction's write follows what it read; if that leaves the order undetermined and
+/// no anomaly is found, the verdict is unknown.
 ///
 /// # Errors
-/// Returns an error if an operation is not a transaction, a value is written twice, or a write is missing from `order`.
+/// Returns an error if an operation is not a transaction, a value is written twice, or a write is
+/// missing from `order`.
 pub fn check(
     history: &History,
     order: Option<&VersionOrder>,
@@ -66,7 +75,8 @@ pub fn check(
     ))
 }
 
-/// Checks read uncommitted (Adya's PL-1): writes do not interleave (G0), and reads return only written values, without duplicates.
+/// Checks read uncommitted (Adya's PL-1): writes do not interleave (G0), and reads return only
+/// written values, without duplicates.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`check`].
@@ -97,7 +107,8 @@ fn search(
     (dependencies, searched)
 }
 
-/// Adds to `work` the cost of the linear passes over the history, so that the caller's budget limits only the search.
+/// Adds to `work` the cost of the linear passes over the history, so that the caller's budget
+/// limits only the search.
 fn with_pass_budget(history: &History, work: Work) -> Work {
     /// The maximum graph-processing cost of an access that has few edges.
     const ACCESS_COST: u64 = 256;
@@ -148,7 +159,8 @@ fn cycles(
     let flow_graph = graph(&[Ww, Wr]);
     record(Anomaly::G0, graph(&[Ww]).cycle(work)?);
     let is_circular = record(Anomaly::G1c, flow_graph.cycle(work)?);
-    // Read committed allows every cycle with an anti-dependency, and the search for those is not linear.
+    // Read committed allows every cycle with an anti-dependency, and the search for those is not
+    // linear.
     if level == Isolation::ReadCommitted {
         return Ok(());
     }
@@ -203,7 +215,8 @@ fn write_skew(edges: &[Edge], candidates: &[usize]) -> Option<Vec<usize>> {
     })
 }
 
-/// Builds a graph whose cycles have no two consecutive anti-dependencies. Each transaction has two nodes: anti-dependencies lead to the second, and none leaves it.
+/// Builds a graph whose cycles have no two consecutive anti-dependencies. Each transaction has two
+/// nodes: anti-dependencies lead to the second, and none leaves it.
 fn doubled_graph(count: usize, edges: &[Edge]) -> Graph {
     let mut graph = Graph::new(2 * count);
     for (edge_index, edge) in edges.iter().enumerate() {

@@ -1,6 +1,7 @@
 //! The values that operations write and read: EDN and JSON data, with a total order.
 //!
-//! Values are compared rather than used in arithmetic, so a fraction is stored as its text, a keyword as its name and a set as a list.
+//! Values are compared rather than used in arithmetic, so a fraction is stored as its text, a
+//! keyword as its name and a set as a list.
 
 use serde::{Serialize, Serializer};
 use std::fmt;
@@ -63,7 +64,8 @@ impl Value {
         }
     }
 
-    /// Returns an abbreviated sort key, which is consistent with the order of values and decides most string comparisons.
+    /// Returns an abbreviated sort key, which is consistent with the order of values and decides
+    /// most string comparisons.
     pub(crate) fn sort_prefix(&self) -> u64 {
         match self {
             Self::Nil | Self::Flag(_) | Self::Int(_) => 0,
@@ -118,14 +120,16 @@ fn write_all<'a>(
     out.push(close);
 }
 
-/// Returns whether `text` can be shown without quotes, because it cannot be mistaken for another kind of value.
+/// Returns whether `text` can be shown without quotes, because it cannot be mistaken for another
+/// kind of value.
 fn is_word(text: &str) -> bool {
     text.starts_with(char::is_alphabetic)
         && text.chars().all(|ch| ch.is_alphanumeric() || "-_/".contains(ch))
         && !matches!(text, "nil" | "true" | "false")
 }
 
-/// Formats the value briefly and without control characters. A long value keeps both ends, because appended values differ at the end.
+/// Formats the value briefly and without control characters. A long value keeps both ends, because
+/// appended values differ at the end.
 impl fmt::Display for Value {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = String::new();
@@ -140,7 +144,8 @@ impl fmt::Display for Value {
     }
 }
 
-/// Serializes the value as plain JSON. A map becomes a list of pairs, because its keys need not be strings.
+/// Serializes the value as plain JSON. A map becomes a list of pairs, because its keys need not be
+/// strings.
 impl Serialize for Value {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {

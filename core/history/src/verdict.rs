@@ -1,6 +1,7 @@
 //! The results of the consistency checkers, as plain data from which a timeline can be drawn.
 //!
-//! Operations are identified by their index in [`History::operations`](crate::History::operations). Verdicts contain no text; [`describe`](crate::describe()) produces that.
+//! Operations are identified by their index in [`History::operations`](crate::History::operations).
+//! Verdicts contain no text; [`describe`](crate::describe()) produces that.
 
 use crate::Value;
 use crate::work::Exhausted;
@@ -14,7 +15,8 @@ pub use self::Mismatch as Misfit;
 pub struct Verdict {
     /// Whether the history satisfies the model.
     pub holds: Holds,
-    /// An order that explains every response. If there is a mismatch, this is the longest valid prefix of an order, on the mismatch's key.
+    /// An order that explains every response. If there is a mismatch, this is the longest valid
+    /// prefix of an order, on the mismatch's key.
     pub order: Vec<Point>,
     /// The operation that no valid order can include.
     pub misfit: Option<Mismatch>,
@@ -42,7 +44,8 @@ pub enum Holds {
 pub enum Caveat {
     /// The work budget ran out.
     OutOfWork,
-    /// The store's version order is undetermined, because registers and conflicting list reads do not reveal it.
+    /// The store's version order is undetermined, because registers and conflicting list reads do
+    /// not reveal it.
     VersionsOpen,
     /// The store was assumed to order writes by their call times.
     WritesByCall,
@@ -53,20 +56,23 @@ pub enum Caveat {
 pub struct Point {
     /// The operation's index in the history.
     pub operation: usize,
-    /// A time between the operation's call and response, never earlier than the preceding point. `None` in an order that ignores real time.
+    /// A time between the operation's call and response, never earlier than the preceding point.
+    /// `None` in an order that ignores real time.
     pub at: Option<i64>,
 }
 
 /// An operation whose response no valid order explains.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mismatch {
-    /// The operation's index. Under linearizability this is the first whose response rules out every order; otherwise it is one that the longest order lacks.
+    /// The operation's index. Under linearizability this is the first whose response rules out
+    /// every order; otherwise it is one that the longest order lacks.
     pub operation: usize,
     /// Some of the states of the operation's object after the orders that get this far.
     pub states: Vec<Value>,
     /// The value that the operation requires, if a single write could provide it.
     pub needs: Option<Value>,
-    /// The nearest sources of the required value, each with the reason why it is ruled out. Empty if there are none.
+    /// The nearest sources of the required value, each with the reason why it is ruled out. Empty
+    /// if there are none.
     pub alternatives: Vec<Alternative>,
 }
 
@@ -87,7 +93,8 @@ pub enum Obstacle {
     Failed,
     /// The source has to come after the mismatched operation.
     TooLate,
-    /// The operation at this index has to come between the source and the mismatched operation, and writes or observes a different value.
+    /// The operation at this index has to come between the source and the mismatched operation, and
+    /// writes or observes a different value.
     Between(usize),
     /// No single operation is to blame: each such order leaves some other answer unexplained.
     OtherAnswers,
@@ -102,17 +109,22 @@ pub enum Finding {
     ThinAir { read: usize },
     /// `read` must see `missed`, but returns an older value.
     Missed { read: usize, missed: usize },
-    /// The store orders `later` before `earlier`, although the client of `later` had already written or read `earlier`.
+    /// The store orders `later` before `earlier`, although the client of `later` had already
+    /// written or read `earlier`.
     Reordered { earlier: usize, later: usize },
     /// Each of `operations` has to come before the next, and the last before the first.
     Circle { operations: Vec<usize> },
-    /// `read` lags by `versions` writes, of which `missed` was answered `behind` units of time before it began.
+    /// `read` lags by `versions` writes, of which `missed` was answered `behind` units of time
+    /// before it began.
     Stale { read: usize, missed: usize, versions: usize, behind: i64 },
     /// The grant `later` has no higher token than `earlier`.
     TokenNotHigher { earlier: usize, later: usize },
-    /// `write` was accepted with `token` after `newer` had been accepted with the higher token `highest`.
+    /// `write` was accepted with `token` after `newer` had been accepted with the higher token
+    /// `highest`.
     NotFenced { write: usize, token: i64, newer: usize, highest: i64 },
-    /// `edges` demonstrate `anomaly`: they are a cycle, or a single forbidden dependency. Where an edge of a cycle ends at a different transaction from the one at which the next begins, real time orders the two.
+    /// `edges` demonstrate `anomaly`: they are a cycle, or a single forbidden dependency. Where an
+    /// edge of a cycle ends at a different transaction from the one at which the next begins, real
+    /// time orders the two.
     Anomaly { anomaly: Anomaly, edges: Vec<Edge> },
 }
 
@@ -173,7 +185,8 @@ pub enum Dependency {
 }
 
 impl Finding {
-    /// Returns the real-time steps of a cycle. In each pair, the first transaction returned before the second was called.
+    /// Returns the real-time steps of a cycle. In each pair, the first transaction returned before
+    /// the second was called.
     pub fn real_time(&self) -> Vec<(usize, usize)> {
         let Self::Anomaly {
             anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2,
@@ -187,7 +200,8 @@ impl Finding {
         steps.filter(|(earlier, later)| earlier != later).collect()
     }
 
-    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding is not about transactions.
+    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding
+    /// is not about transactions.
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {

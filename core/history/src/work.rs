@@ -1,6 +1,8 @@
-//! The work budget of a search. It counts steps rather than seconds, so a verdict is the same on every machine.
+//! The work budget of a search. It counts steps rather than seconds, so a verdict is the same on
+//! every machine.
 
-/// A checker's remaining work budget. One unit is a few nanoseconds of computation, or four bytes of retained memory.
+/// A checker's remaining work budget. One unit is a few nanoseconds of computation, or four bytes
+/// of retained memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work(pub u64);
 

@@ -1,6 +1,8 @@
 //! The workloads of Maelstrom: their histories, their checkers, and the files that it writes.
 //!
-//! [`check`] gives two verdicts. One follows Maelstrom's rules. The strict one adds checks that Maelstrom omits, such as that a value appears in every final read. Requests, clients and the network are handled by the caller, not by this module.
+//! [`check`] gives two verdicts. One follows Maelstrom's rules. The strict one adds checks that
+//! Maelstrom omits, such as that a value appears in every final read. Requests, clients and the
+//! network are handled by the caller, not by this module.
 //!
 //! ```
 //! use serde_json::json;
@@ -113,7 +115,8 @@ impl Workload {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Options {
-    /// The required isolation levels, from [`Options::consistency_model`]. Only the strongest is checked.
+    /// The required isolation levels, from [`Options::consistency_model`]. Only the strongest is
+    /// checked.
     pub consistency_models: Vec<Criterion>,
     /// The minimum fraction of operations that must be `ok`. Maelstrom's `total` availability is 1.
     pub availability: Option<f64>,
@@ -141,16 +144,19 @@ impl Options {
         "strict-serializable",
     ];
 
-    /// Looks up an isolation level by its name in [`Self::CONSISTENCY_MODELS`], or by an alias that Elle uses.
+    /// Looks up an isolation level by its name in [`Self::CONSISTENCY_MODELS`], or by an alias that
+    /// Elle uses.
     pub fn consistency_model(name: &str) -> Option<Criterion> {
         Criterion::named(name)
             .filter(|model| Self::CONSISTENCY_MODELS.contains(&model.name_and_adjective().0))
     }
 }
 
-/// Checks `history` against the rules of `workload`. Findings refer to entries by their index in `history`.
+/// Checks `history` against the rules of `workload`. Findings refer to entries by their index in
+/// `history`.
 ///
-/// A call that never completes counts as `info`. So does an `ok` whose value does not have the shape listed in the module documentation, which the strict verdict also rejects.
+/// A call that never completes counts as `info`. So does an `ok` whose value does not have the
+/// shape listed in the module documentation, which the strict verdict also rejects.
 pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report {
     let calls = calls::pair_calls(history);
     let result = match workload {

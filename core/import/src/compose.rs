@@ -1,8 +1,18 @@
 //! Compose files: the services of an application, their dependencies and their health checks.
 //!
-//! The importer follows the Compose specification for `depends_on` (a list, or a map with conditions), `links` and other implicit dependencies, `healthcheck`, `restart`, `deploy` (replicas, mode, resources, restart policy, update order, placement), the older `cpus`, `mem_limit` and `mem_reservation`, `labels`, `profiles`, and services of a `provider`. It supports merge keys, `extends`, `!reset`, `!override`, `x-` fields and version 1 files, whose services are at the top level. It also reads `.env`, `compose.override.yaml` and the files named by `include` and `extends`, if they are available. An unset variable is empty. Limits reserve no resources, and a container that fails its health checks is only marked unhealthy.
+//! The importer follows the Compose specification for `depends_on` (a list, or a map with
+//! conditions), `links` and other implicit dependencies, `healthcheck`, `restart`, `deploy`
+//! (replicas, mode, resources, restart policy, update order, placement), the older `cpus`,
+//! `mem_limit` and `mem_reservation`, `labels`, `profiles`, and services of a `provider`. It
+//! supports merge keys, `extends`, `!reset`, `!override`, `x-` fields and version 1 files, whose
+//! services are at the top level. It also reads `.env`, `compose.override.yaml` and the files named
+//! by `include` and `extends`, if they are available. An unset variable is empty. Limits reserve no
+//! resources, and a container that fails its health checks is only marked unhealthy.
 //!
-//! A service becomes a job if another waits for it to complete. If another waits for it to become healthy and it has no `healthcheck`, its image is assumed to have one. Compose files do not describe machines, image sizes or start-up times, so these are assumed and reported in the summary. Notes list the unused fields.
+//! A service becomes a job if another waits for it to complete. If another waits for it to become
+//! healthy and it has no `healthcheck`, its image is assumed to have one. Compose files do not
+//! describe machines, image sizes or start-up times, so these are assumed and reported in the
+//! summary. Notes list the unused fields.
 
 mod depends;
 mod deploy;
@@ -35,7 +45,8 @@ use switchyard_scenario::{
 
 /// Top-level keys that are not reported as unused.
 const SILENT_KEYS: [&str; 4] = ["version", "name", "services", "include"];
-/// Service keys that are not reported as unused, because they are read or only affect the inside of a container.
+/// Service keys that are not reported as unused, because they are read or only affect the inside of
+/// a container.
 const USED_KEYS: [&str; 29] = [
     "image",
     "build",
@@ -125,7 +136,8 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).sentences() })
 }
 
-/// Returns whether YAML `text`, which is not a scenario, is a Compose file. `keys` are its top-level keys.
+/// Returns whether YAML `text`, which is not a scenario, is a Compose file. `keys` are its
+/// top-level keys.
 pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     if has("nodes") {
@@ -173,7 +185,8 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     Ok(services)
 }
 
-/// Adds a default health check, assumed to come from the image, to each service that has none although another service waits for it to become healthy.
+/// Adds a default health check, assumed to come from the image, to each service that has none
+/// although another service waits for it to become healthy.
 fn add_health_checks(
     services: &mut [Service],
     pairs: &[&Pair],

@@ -1,6 +1,15 @@
 //! Imports CSV files and other tables that have a header row and one task per row.
 //!
-//! [`table`](super::table) reads the columns: `arrival` and `length` under all their common names, and optionally `id` or `name`, `class`, `priority` (smaller runs first), `cpu`, `memory`, `disk`, `deadline` (relative to the arrival), `estimate` (of the length), `weight`, `period`, `io_every` with `io_length` (an I/O wait of `io_length` after each `io_every` of work), `tenant`, `region`, `key`, `after` (names separated by semicolons) and `output`. Times are in seconds unless they have a unit. A table does not describe machines, so one node is generated that fits the largest task (or one in each region that a task names). It runs the tasks in arrival order, with ties in row order. A job's CPU and I/O bursts have a column each, or are written in its length as `3 (2) 2`. If a table has estimates, size-based policies use them, as with a Standard Workload Format (SWF) log.
+//! [`table`](super::table) reads the columns: `arrival` and `length` under all their common names,
+//! and optionally `id` or `name`, `class`, `priority` (smaller runs first), `cpu`, `memory`,
+//! `disk`, `deadline` (relative to the arrival), `estimate` (of the length), `weight`, `period`,
+//! `io_every` with `io_length` (an I/O wait of `io_length` after each `io_every` of work),
+//! `tenant`, `region`, `key`, `after` (names separated by semicolons) and `output`. Times are in
+//! seconds unless they have a unit. A table does not describe machines, so one node is generated
+//! that fits the largest task (or one in each region that a task names). It runs the tasks in
+//! arrival order, with ties in row order. A job's CPU and I/O bursts have a column each, or are
+//! written in its length as `3 (2) 2`. If a table has estimates, size-based policies use them, as
+//! with a Standard Workload Format (SWF) log.
 
 mod periodic;
 
@@ -58,7 +67,8 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
     Ok(Contents { config: RunConfig::new(scenario, additions), ignored: notes })
 }
 
-/// Returns the scenario's policies. If any task has an estimate, predictions use the estimates, because a real scheduler does not know the true lengths.
+/// Returns the scenario's policies. If any task has an estimate, predictions use the estimates,
+/// because a real scheduler does not know the true lengths.
 fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
     let count = tasks.iter().filter(|task| task.estimate.is_none()).count();
     let total = tasks.len();
@@ -80,7 +90,9 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
     }
 }
 
-/// Groups the tasks into one source per class, in order of first appearance. Uses a single source if `keeps_indices` is set, or if tasks of different classes arrive at the same time, since ties keep their order only within a source.
+/// Groups the tasks into one source per class, in order of first appearance. Uses a single source
+/// if `keeps_indices` is set, or if tasks of different classes arrive at the same time, since ties
+/// keep their order only within a source.
 fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>, ScenarioError> {
     let mut classes: Vec<String> = Vec::new();
     let mut arrivals = Vec::with_capacity(tasks.len());

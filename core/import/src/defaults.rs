@@ -1,4 +1,5 @@
-//! Assumptions for what Compose files and manifests leave out: machines, image sizes, start-up times.
+//! Assumptions for what Compose files and manifests leave out: machines, image sizes, start-up
+//! times.
 
 mod labels;
 mod machines;
@@ -42,7 +43,8 @@ pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to
                                 second after its start, a job to be 5 s of work, and machines to have 4 processors \
                                 and 16 GiB where nothing else is said";
 
-/// Generates nodes on which every service can be scheduled. They have the labels that the services require, and enough capacity for the largest container and for all containers together.
+/// Generates nodes on which every service can be scheduled. They have the labels that the services
+/// require, and enough capacity for the largest container and for all containers together.
 pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
     let machines = machines(services);
     let min_capacity = RESOURCES
@@ -106,7 +108,8 @@ fn sizes(services: &[ServiceSpec], machines: &[Machine], min_capacity: &Amounts)
         let min_capacity = min_capacity.get(&name).copied().unwrap_or(0.0);
         let max_load = loads.iter().filter_map(|load| load.get(&name)).copied().fold(0.0, f64::max);
         let needed = if max_load > min_capacity { max_load + largest } else { largest };
-        // Round up to whole units, within the limit for a node. A larger container stays pending, and the simulation reports why.
+        // Round up to whole units, within the limit for a node. A larger container stays pending,
+        // and the simulation reports why.
         let limit = if RESOURCES.contains(&name.as_str()) { 4_000_000.0 } else { 1e15 };
         (name, (needed.min(limit) + 0.999).floor().max(min_capacity.floor()))
     };
@@ -131,7 +134,9 @@ fn amounts(service: &ServiceSpec) -> Amounts {
         .gather()
 }
 
-/// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if there are none. Default kubelet labels are omitted, and so are node names, which come from the imported file.
+/// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if
+/// there are none. Default kubelet labels are omitted, and so are node names, which come from the
+/// imported file.
 pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();

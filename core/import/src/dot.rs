@@ -1,8 +1,15 @@
-//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for its predecessors, or for its successors if the edges mean "depends on" (`arrows.rs` lists the convention of each tool).
+//! Imports Graphviz DOT graphs. Each vertex becomes a task, named after its label. A task waits for
+//! its predecessors, or for its successors if the edges mean "depends on" (`arrows.rs` lists the
+//! convention of each tool).
 //!
-//! The whole DOT language is supported: edge chains, subgraphs at either end of an edge, defaults, ports, quoted and HTML names, and comments. The attributes used are `work` (or `runtime`, `duration`, `time`, `weight`, `cost`; in seconds or with a unit), `cpu`, `memory`, `output` and `class`. Style attributes are ignored. A vertex has 1 s of work by default.
+//! The whole DOT language is supported: edge chains, subgraphs at either end of an edge, defaults,
+//! ports, quoted and HTML names, and comments. The attributes used are `work` (or `runtime`,
+//! `duration`, `time`, `weight`, `cost`; in seconds or with a unit), `cpu`, `memory`, `output` and
+//! `class`. Style attributes are ignored. A vertex has 1 s of work by default.
 //!
-//! The parser is our own. One existing parser is under the GPL. Another needs a grammar engine larger than all the web page's other importers together, and its errors have no source positions.
+//! The parser is our own. One existing parser is under the GPL. Another needs a grammar engine
+//! larger than all the web page's other importers together, and its errors have no source
+//! positions.
 
 mod arrows;
 mod label;
@@ -54,7 +61,8 @@ const STYLE_ATTRIBUTES: [&str; 24] = [
     "image",
 ];
 
-/// Imports a DOT file. `arrows` gives the meaning of the edges; if it is `None`, the meaning is detected from the graph.
+/// Imports a DOT file. `arrows` gives the meaning of the edges; if it is `None`, the meaning is
+/// detected from the graph.
 pub(super) fn read_file(
     name: &str,
     text: &str,

@@ -1,10 +1,16 @@
 //! Detection and decoding of text encodings.
 //!
-//! UTF-8 is used unchanged. UTF-16 is recognised by its byte order mark, or by the zero byte of each ASCII character. Other input is read as Windows-1252, a superset of Latin-1, if its non-ASCII bytes are mostly isolated. If they mostly come in pairs, it is in another encoding, such as GBK, and is rejected because its names would be garbled. Lines end in `\n` or `\r\n`; the lone `\r` of old systems becomes `\n`. The tables of a general encoding library would be larger than all the importers.
+//! UTF-8 is used unchanged. UTF-16 is recognised by its byte order mark, or by the zero byte of
+//! each ASCII character. Other input is read as Windows-1252, a superset of Latin-1, if its
+//! non-ASCII bytes are mostly isolated. If they mostly come in pairs, it is in another encoding,
+//! such as GBK, and is rejected because its names would be garbled. Lines end in `\n` or `\r\n`;
+//! the lone `\r` of old systems becomes `\n`. The tables of a general encoding library would be
+//! larger than all the importers.
 
 use std::borrow::Cow;
 
-/// Decodes `bytes` and removes any byte order mark. Returns `None` if the encoding is not UTF-8, UTF-16 or Windows-1252.
+/// Decodes `bytes` and removes any byte order mark. Returns `None` if the encoding is not UTF-8,
+/// UTF-16 or Windows-1252.
 pub(super) fn decode(bytes: &[u8]) -> Option<Cow<'_, str>> {
     let text = match bytes {
         [0xff, 0xfe, rest @ ..] => Cow::Owned(utf16(rest, u16::from_le_bytes)),
@@ -25,7 +31,8 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
         .collect()
 }
 
-/// Returns the position (0 or 1) that is zero in most byte pairs, provided that the other position is never zero.
+/// Returns the position (0 or 1) that is zero in most byte pairs, provided that the other position
+/// is never zero.
 fn zero_byte_parity(bytes: &[u8]) -> Option<usize> {
     const SAMPLE_BYTES: usize = 4_000;
     let pairs = bytes.len().min(SAMPLE_BYTES) / 2;

@@ -1,4 +1,5 @@
-//! Files of tracing, load-testing and monitoring tools. They have no importer, so the error names the format and gives advice.
+//! Files of tracing, load-testing and monitoring tools. They have no importer, so the error names
+//! the format and gives advice.
 
 mod detect;
 
@@ -36,7 +37,8 @@ pub enum ForeignFile {
 }
 
 impl ForeignFile {
-    /// Rejects a file in a recognised foreign format. Examines only the first 64 KiB, so the file may be truncated. It may also be compressed with gzip.
+    /// Rejects a file in a recognised foreign format. Examines only the first 64 KiB, so the file
+    /// may be truncated. It may also be compressed with gzip.
     ///
     /// # Errors
     /// Returns an error if the file is a `ForeignFile`. The error is its kind.
@@ -45,7 +47,8 @@ impl ForeignFile {
         encoding::decode(incoming.head()).and_then(|text| detect::detect(&text)).map_or(Ok(()), Err)
     }
 
-    /// Works like [`Self::refuse`], but accepts Jaeger and OpenTelemetry traces, which the web page can draw.
+    /// Works like [`Self::refuse`], but accepts Jaeger and OpenTelemetry traces, which the web page
+    /// can draw.
     ///
     /// # Errors
     /// Returns an error if the file is a `ForeignFile` that cannot be drawn. The error is its kind.
@@ -56,7 +59,8 @@ impl ForeignFile {
         }
     }
 
-    /// Returns whether the file may be a table of numbers, which can be read if the user names its columns.
+    /// Returns whether the file may be a table of numbers, which can be read if the user names its
+    /// columns.
     pub fn may_be_table(self) -> bool {
         matches!(self, Self::K6Table | Self::LocustStatistics)
     }

@@ -6,7 +6,8 @@ use std::io::{self, BufRead, ErrorKind, Read};
 /// The magic bytes at the start of every gzip file.
 pub(super) const MAGIC: [u8; 2] = [0x1f, 0x8b];
 
-/// A reader that decompresses all members of a gzip file in order. Unlike `MultiGzDecoder`, it accepts padding after the last member, as written to tapes.
+/// A reader that decompresses all members of a gzip file in order. Unlike `MultiGzDecoder`, it
+/// accepts padding after the last member, as written to tapes.
 pub(super) struct GzipReader<R>(Option<GzDecoder<R>>);
 
 impl<R: BufRead> GzipReader<R> {

@@ -1,6 +1,7 @@
 //! Streaming input: files are decompressed and read in blocks of whole lines.
 //!
-//! Workload logs are long and little of each line is kept, so they need not be in memory all at once. [`Lines`] holds one block of text, converted to UTF-8.
+//! Workload logs are long and little of each line is kept, so they need not be in memory all at
+//! once. [`Lines`] holds one block of text, converted to UTF-8.
 
 use super::{Format, decode_text, encoding, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
@@ -32,13 +33,15 @@ impl<'a> Incoming<'a> {
         Ok(Self { head, rest })
     }
 
-    /// Returns the decompressed bytes read so far: at least the first 64 KiB, or the whole file if it is shorter.
+    /// Returns the decompressed bytes read so far: at least the first 64 KiB, or the whole file if
+    /// it is shorter.
     #[doc(hidden)]
     pub fn head(&self) -> &[u8] {
         &self.head
     }
 
-    /// Returns the file's format (`format`, or else the detected one) if it is a log format, which has no length limit.
+    /// Returns the file's format (`format`, or else the detected one) if it is a log format, which
+    /// has no length limit.
     pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
         let format = format.or_else(|| format_of(name, &encoding::decode(&self.head)?));
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
@@ -53,7 +56,8 @@ impl<'a> Incoming<'a> {
         encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
     }
 
-    /// Reads and decompresses the rest of the file into memory, without parsing it. Calls `check` on each block.
+    /// Reads and decompresses the rest of the file into memory, without parsing it. Calls `check`
+    /// on each block.
     ///
     /// # Errors
     /// Returns an error if `check`, reading or decompression fails.
@@ -88,7 +92,8 @@ impl<'a> Incoming<'a> {
     }
 }
 
-/// The maximum decompressed size of an in-memory file, in bytes. It equals the web page's limit for uncompressed files.
+/// The maximum decompressed size of an in-memory file, in bytes. It equals the web page's limit for
+/// uncompressed files.
 const UNPACKED_MAX: u64 = 256_000_000;
 
 /// Refuses a decompression bomb before any of it is kept.
@@ -109,7 +114,8 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
     }
 }
 
-/// Reads a scenario of any length, and overrides some values as [`Scenario::parse_with`] does. Parsing needs about 8 times the file's size in memory, so the caller must limit the size.
+/// Reads a scenario of any length, and overrides some values as [`Scenario::parse_with`] does.
+/// Parsing needs about 8 times the file's size in memory, so the caller must limit the size.
 ///
 /// # Errors
 /// Returns an error, with its position, if the file is not a valid scenario.
@@ -120,7 +126,8 @@ pub fn open_long_scenario(
     Scenario::parse_long(&decode_text(bytes)?, overrides)
 }
 
-/// Works like [`open_long_scenario`], but returns a `RunConfig`, which covers every key of a scenario file.
+/// Works like [`open_long_scenario`], but returns a `RunConfig`, which covers every key of a
+/// scenario file.
 #[doc(hidden)]
 pub fn open_long_config(
     bytes: &[u8],
@@ -145,7 +152,8 @@ impl Lines<'_> {
         let mut bytes = Vec::with_capacity(BLOCK + 256);
         self.input.by_ref().take(BLOCK as u64).read_to_end(&mut bytes)?;
         if self.lines_before == 0 && bytes.contains(&0) {
-            // In UTF-16, a newline byte may be half of another character. Such files are rare, so read them in one piece.
+            // In UTF-16, a newline byte may be half of another character. Such files are rare, so
+            // read them in one piece.
             self.input.read_to_end(&mut bytes)?;
         } else if !bytes.is_empty() && !bytes.ends_with(b"\n") {
             let line = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;

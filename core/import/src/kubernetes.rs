@@ -1,15 +1,28 @@
 //! Kubernetes manifests and cluster dumps: workloads, their constraints and placements, and nodes.
 //!
-//! A file may have several documents, in block or flow style or as JSON, Lists, OpenShift templates, and objects in maps or arrays. The importer reads:
+//! A file may have several documents, in block or flow style or as JSON, Lists, OpenShift
+//! templates, and objects in maps or arrays. The importer reads:
 //!
-//! - **Pods** and their controllers: Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs, CronJobs (run once), and their equivalents in Argo, Knative, Kubeflow, OpenKruise, OpenShift and Volcano. Requests (including init containers and sidecars), probes, restarts, priorities, tolerations, affinities and spread constraints have the same meaning and defaults as in the kubelet, the scheduler and the controllers. The pods of a lost node are replaced after 50 s plus 300 s, except StatefulSet pods and bare pods, which are never replaced.
-//! - **Rules**: PriorityClasses, RuntimeClasses, LimitRanges, ResourceQuotas, PodDisruptionBudgets, and the minimum and maximum replicas of autoscalers.
-//! - **Nodes**, with the labels that a kubelet sets. If there are none, machines are generated on which every pod can be scheduled.
-//! - **A live cluster**: an owner and its dependents are one service, and pods stay on their nodes (`live`).
+//! - **Pods** and their controllers: Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs,
+//!   CronJobs (run once), and their equivalents in Argo, Knative, Kubeflow, OpenKruise, OpenShift
+//!   and Volcano. Requests (including init containers and sidecars), probes, restarts, priorities,
+//!   tolerations, affinities and spread constraints have the same meaning and defaults as in the
+//!   kubelet, the scheduler and the controllers. The pods of a lost node are replaced after 50 s
+//!   plus 300 s, except StatefulSet pods and bare pods, which are never replaced.
+//! - **Rules**: PriorityClasses, RuntimeClasses, LimitRanges, ResourceQuotas, PodDisruptionBudgets,
+//!   and the minimum and maximum replicas of autoscalers.
+//! - **Nodes**, with the labels that a kubelet sets. If there are none, machines are generated on
+//!   which every pod can be scheduled.
+//! - **A live cluster**: an owner and its dependents are one service, and pods stay on their nodes
+//!   (`live`).
 //!
-//! Other kinds are listed as unused. Memory and disk are counted in mebibytes. Values that a simulation needs and a manifest lacks are assumed, and reported in the summary. Unrendered templates are rejected (`source`).
+//! Other kinds are listed as unused. Memory and disk are counted in mebibytes. Values that a
+//! simulation needs and a manifest lacks are assumed, and reported in the summary. Unrendered
+//! templates are rejected (`source`).
 //!
-//! The public modules parse pods and nodes into the scheduler's types and apply admission control, both for simulations and for the queries of the `cluster` crate. The private modules convert the result to a scenario, with a note for everything that is lost.
+//! The public modules parse pods and nodes into the scheduler's types and apply admission control,
+//! both for simulations and for the queries of the `cluster` crate. The private modules convert the
+//! result to a scenario, with a note for everything that is lost.
 
 pub mod object;
 pub mod source;
@@ -48,7 +61,8 @@ use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
 
-/// The label that holds a namespace's name. If a file has several namespaces, pods get this label too, so that selectors can distinguish them.
+/// The label that holds a namespace's name. If a file has several namespaces, pods get this label
+/// too, so that selectors can distinguish them.
 const NAMESPACE_LABEL: &str = "kubernetes.io/metadata.name";
 /// The default maximum number of pods on a node.
 const DEFAULT_POD_CAPACITY: u32 = 110;
@@ -93,7 +107,8 @@ struct NamespacedService {
 }
 
 pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioError> {
-    // Try the pruned text first. If that fails, parse the full text so that errors refer to the original.
+    // Try the pruned text first. If that fails, parse the full text so that errors refer to the
+    // original.
     if let Some(pruned) = prune::prune(text)
         && let Ok(documents) = yaml::documents(&pruned)
         && let Ok(imported) = read_documents(name, documents)
@@ -194,7 +209,8 @@ fn read_workloads(
     Ok(services)
 }
 
-/// Returns the labels of each namespace in `names`: those of its Namespace object, plus `NAMESPACE_LABEL`.
+/// Returns the labels of each namespace in `names`: those of its Namespace object, plus
+/// `NAMESPACE_LABEL`.
 fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<String, Labels> {
     let labelled =
         |object: &Object| Some((object.name().ok()?, value::metadata_labels(object.node).ok()?));
@@ -247,7 +263,8 @@ fn no_workload_error(objects: &[Object]) -> ReadError {
     ))
 }
 
-/// Returns a service name that is not yet `taken`, and reserves it: `web`, `web (staging)`, `web (2)`, ...
+/// Returns a service name that is not yet `taken`, and reserves it: `web`, `web (staging)`,
+/// `web (2)`, ...
 fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
     let mut names = std::iter::once(name.to_owned())
         .chain((key.namespace != "default").then(|| format!("{name} ({})", key.namespace)))
@@ -303,7 +320,8 @@ fn finish(
     Imported { scenario, ignored: ignored.sentences() }
 }
 
-/// Removes required affinities to pods that are not in the file, which would otherwise keep a pod pending forever.
+/// Removes required affinities to pods that are not in the file, which would otherwise keep a pod
+/// pending forever.
 fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     let labels: Vec<_> = services.iter().map(|service| service.labels.clone()).collect();
     for service in services {

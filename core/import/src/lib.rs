@@ -1,8 +1,13 @@
 //! Imports files of other formats as scenarios.
 //!
-//! Each format has one module that turns text into an [`Imported`], with a note for everything that the scenario cannot express. [`open`] detects the format from a file's name and content and also accepts scenarios, so that every entry point (command line, file picker, drag and drop) opens the same files.
+//! Each format has one module that turns text into an [`Imported`], with a note for everything that
+//! the scenario cannot express. [`open`] detects the format from a file's name and content and also
+//! accepts scenarios, so that every entry point (command line, file picker, drag and drop) opens
+//! the same files.
 //!
-//! This crate must not depend on the simulator in the `world` crate. Programs use it through the `switchyard` crate, which documents the overall structure; on its own it promises no compatibility.
+//! This crate must not depend on the simulator in the `world` crate. Programs use it through the
+//! `switchyard` crate, which documents the overall structure; on its own it promises no
+//! compatibility.
 
 mod defaults;
 mod compose;
@@ -44,7 +49,8 @@ pub use self::FileLoader as Beside;
 pub struct Imported {
     /// The scenario, ready to run.
     pub scenario: Scenario,
-    /// Notes on the parts of the file that the scenario omits, one sentence each. They are also in the scenario's notes.
+    /// Notes on the parts of the file that the scenario omits, one sentence each. They are also in
+    /// the scenario's notes.
     pub ignored: Vec<String>,
 }
 
@@ -105,18 +111,21 @@ pub const FORMATS: &[(&str, Format, &[&str])] = &[
     ("dot", Format::Dot, &["dot", "gv"]),
 ];
 
-/// A callback that loads another file by its path relative to the imported file's directory. It returns `None` if the file does not exist.
+/// A callback that loads another file by its path relative to the imported file's directory. It
+/// returns `None` if the file does not exist.
 pub type FileLoader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 
 /// Imports a file in any supported format, detected from its extension or else from its content.
 ///
 /// # Errors
-/// Returns an error if the file is invalid, with the position of the problem. For an unsupported format, the error describes what the file appears to be.
+/// Returns an error if the file is invalid, with the position of the problem. For an unsupported
+/// format, the error describes what the file appears to be.
 pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
     open_beside(None, name, bytes, &|_| None)
 }
 
-/// Imports a file that may refer to other files, as Compose files do, and loads those through `loader`. Detects the format if `format` is `None`.
+/// Imports a file that may refer to other files, as Compose files do, and loads those through
+/// `loader`. Detects the format if `format` is `None`.
 ///
 /// # Errors
 /// Returns an error if the file is invalid or unsupported, as [`open`] does.
@@ -152,7 +161,8 @@ pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Import
     Ok(open_rows(format, name, incoming, &ColumnMap::default())?.into_imported())
 }
 
-/// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error identifies a missing column.
+/// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error
+/// identifies a missing column.
 #[doc(hidden)]
 pub fn open_rows(
     format: Format,
@@ -254,7 +264,8 @@ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, Sc
 /// Decodes a text file in UTF-8, UTF-16 or Windows-1252.
 ///
 /// # Errors
-/// Returns an error if the file is too long, binary or in another encoding. The message describes what the file appears to be.
+/// Returns an error if the file is too long, binary or in another encoding. The message describes
+/// what the file appears to be.
 pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
         let size_mb = bytes.len().div_ceil(1_000_000);

@@ -1,10 +1,12 @@
-//! Finds source positions for errors from validating an imported scenario, by looking up the service or manifest by name. Errors in a table or graph get the task's name instead.
+//! Finds source positions for errors from validating an imported scenario, by looking up the
+//! service or manifest by name. Errors in a table or graph get the task's name instead.
 
 use super::Format;
 use switchyard_base::yaml::{self, Mark, Node, Value};
 use switchyard_scenario::{Problem, Scenario, ScenarioError};
 
-/// Converts a validation `problem` of `scenario` to an error located in `text`, from which the scenario was imported.
+/// Converts a validation `problem` of `scenario` to an error located in `text`, from which the
+/// scenario was imported.
 pub(super) fn locate(
     format: Format,
     text: &str,
@@ -45,7 +47,8 @@ pub(super) fn locate(
     }
 }
 
-/// Replaces the indices in a path such as `workload.0.tasks.3.after` with the task's name, since they do not appear in the file.
+/// Replaces the indices in a path such as `workload.0.tasks.3.after` with the task's name, since
+/// they do not appear in the file.
 fn task_path(scenario: &Scenario, path: &str) -> Option<String> {
     let (source, rest) = path.strip_prefix("workload.")?.split_once(".tasks.")?;
     let (task, rest) = rest.split_once('.')?;
@@ -57,7 +60,8 @@ fn task_path(scenario: &Scenario, path: &str) -> Option<String> {
     Some(format!("{}.{rest}", switchyard_base::hint::short(task.name.as_ref()?)))
 }
 
-/// Splits a path such as `services.0.requests.cpu` into the name of the service or node and the rest of the path.
+/// Splits a path such as `services.0.requests.cpu` into the name of the service or node and the
+/// rest of the path.
 fn split_named_path<'a>(scenario: &'a Scenario, path: &'a str) -> Option<(&'a str, &'a str)> {
     let (list, rest) = path.split_once('.')?;
     let (index, rest) = rest.split_once('.').unwrap_or((rest, ""));

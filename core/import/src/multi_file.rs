@@ -1,6 +1,9 @@
-//! Several files of one application as one scenario, as `kubectl apply -f` and `docker compose -f` take them.
+//! Several files of one application as one scenario, as `kubectl apply -f` and `docker compose -f`
+//! take them.
 //!
-//! Both formats support several documents in one text, so the files are concatenated, and error positions are mapped back to the original files. If two files define the same Kubernetes object as a document, the later one wins.
+//! Both formats support several documents in one text, so the files are concatenated, and error
+//! positions are mapped back to the original files. If two files define the same Kubernetes object
+//! as a document, the later one wins.
 
 use super::kubernetes::object::{self, Key};
 use super::{FileLoader, Format, Imported, read};
@@ -18,10 +21,12 @@ struct InputFile<'a> {
     documents: Vec<u32>,
 }
 
-/// Reads Kubernetes manifests or Compose files, given by their names and texts, into a scenario called `title`.
+/// Reads Kubernetes manifests or Compose files, given by their names and texts, into a scenario
+/// called `title`.
 ///
 /// # Errors
-/// Returns an error if the input is invalid. The message starts with the file name and position, or else with `title`.
+/// Returns an error if the input is invalid. The message starts with the file name and position, or
+/// else with `title`.
 pub fn open_several(
     format: Format,
     title: &str,
@@ -69,7 +74,8 @@ pub fn open_several(
 /// The YAML document end marker, which lets the next file begin in any way.
 const END: &str = "...\n";
 
-/// Returns the key of a document that is a single named object. Objects with `generateName` are always distinct, so they have none.
+/// Returns the key of a document that is a single named object. Objects with `generateName` are
+/// always distinct, so they have none.
 fn key(document: &Node) -> Option<Key> {
     document.get("metadata")?.get("name")?;
     match &object::objects(std::slice::from_ref(document)).ok()?[..] {

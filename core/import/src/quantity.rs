@@ -1,5 +1,5 @@
-//! Amounts as other programs write them: Kubernetes' quantities (`100m`, `1.5Gi`, `1e3`) and Compose's bytes (`512m`,
-//! `1gb`).
+//! Amounts as other programs write them: Kubernetes' quantities (`100m`, `1.5Gi`, `1e3`) and
+//! Compose's bytes (`512m`, `1gb`).
 
 use super::tree::unexpected;
 use switchyard_base::hint::short;
@@ -53,7 +53,8 @@ fn format_value(node: &Node) -> String {
     super::tree::text(node).map_or_else(|_| "it".to_owned(), |text| short(&text))
 }
 
-/// Parses `<sign><digits>[.<digits>]<suffix>`, where the suffix is one or two letters, or an exponent.
+/// Parses `<sign><digits>[.<digits>]<suffix>`, where the suffix is one or two letters, or an
+/// exponent.
 fn parse(text: &str) -> Result<f64, String> {
     let invalid = |reason: String| format!("{:?} is not a quantity: {reason}", short(text));
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
@@ -80,7 +81,8 @@ fn parse(text: &str) -> Result<f64, String> {
     }
 }
 
-/// Parses a Compose memory size into mebibytes. It is a number of bytes, optionally with a unit such as b, k, kb, m, mb, g, gb, t or tb.
+/// Parses a Compose memory size into mebibytes. It is a number of bytes, optionally with a unit
+/// such as b, k, kb, m, mb, g, gb, t or tb.
 pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
     const EXPECTED: &str = "an amount of memory such as 512m or 1gb";
     let text = match &node.value {

@@ -1,10 +1,18 @@
 //! Standard Workload Format 2.2: the logs of the Parallel Workloads Archive.
 //!
-//! A log has a header of comments (`; Key: value`), then one job per line as 18 numbers, with -1 for unknown. Each job becomes a task. The submit time is its arrival, the run time its work, the allocated (or else requested) processors its CPU demand, and the user its tenant. If the log has 2 to 8 queues, they become the classes, named as in the header. Otherwise jobs are classed by size, so that the classes are always few and meaningful. The machine becomes one node with the header's number of processors, and jobs wait in one central queue. A job's requested time is its estimate; if the log has any, size-based policies use them.
+//! A log has a header of comments (`; Key: value`), then one job per line as 18 numbers, with -1
+//! for unknown. Each job becomes a task. The submit time is its arrival, the run time its work, the
+//! allocated (or else requested) processors its CPU demand, and the user its tenant. If the log has
+//! 2 to 8 queues, they become the classes, named as in the header. Otherwise jobs are classed by
+//! size, so that the classes are always few and meaningful. The machine becomes one node with the
+//! header's number of processors, and jobs wait in one central queue. A job's requested time is its
+//! estimate; if the log has any, size-based policies use them.
 //!
-//! Jobs that never started delay no others and are omitted. The partial executions of a swapped-out job are omitted if the job has a summary line, and otherwise merged into one job.
+//! Jobs that never started delay no others and are omitted. The partial executions of a swapped-out
+//! job are omitted if the job has a summary line, and otherwise merged into one job.
 //!
-//! Dependencies between jobs are ignored, and so are the logged wait times, which the simulation computes itself.
+//! Dependencies between jobs are ignored, and so are the logged wait times, which the simulation
+//! computes itself.
 
 mod job;
 
@@ -146,7 +154,8 @@ fn scenario(
             "the header says {processors} processors, and {larger} jobs hold up to {max_processors}: they hold all {processors}"
         ));
     }
-    // Give each processor the most memory that any was seen to use, so that memory never runs out before processors do.
+    // Give each processor the most memory that any was seen to use, so that memory never runs out
+    // before processors do.
     let megabytes = |kilobytes: f64| kilobytes / 1024.0;
     let per_processor =
         jobs.iter().filter_map(|job| job.memory).map(megabytes).fold(0.0, f64::max).ceil();
@@ -187,7 +196,8 @@ fn scenario(
     }
 }
 
-/// Returns the header's value for `key`, ignoring case and spaces: `; MaxProcs: 128`, `;Max Procs : 128`.
+/// Returns the header's value for `key`, ignoring case and spaces: `; MaxProcs: 128`,
+/// `;Max Procs : 128`.
 fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
     let is_key = |word: &str| {
         let chars = word.chars().filter(|ch| !ch.is_whitespace());
@@ -201,7 +211,8 @@ fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
     (!value.is_empty()).then_some(value)
 }
 
-/// Returns the positive number at the start of a header value, such as `128 (112, 16)` or `1,024 nodes`.
+/// Returns the positive number at the start of a header value, such as `128 (112, 16)` or
+/// `1,024 nodes`.
 fn header_number(header: &[String], key: &str) -> Option<u32> {
     let mut groups = header_value(header, key)?.split(',');
     let digits = |group: &str| group.find(|ch: char| !ch.is_ascii_digit()).unwrap_or(group.len());
@@ -215,7 +226,8 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
     number.parse().ok().filter(|number| *number > 0)
 }
 
-/// Converts the jobs to tasks, with one source per class. Uses a single source if jobs of different classes are submitted at the same time, since ties keep their order only within a source.
+/// Converts the jobs to tasks, with one source per class. Uses a single source if jobs of different
+/// classes are submitted at the same time, since ties keep their order only within a source.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let classes = Classes::from_log(header, jobs);
     let mut submits: Vec<_> =

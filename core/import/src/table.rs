@@ -1,10 +1,18 @@
 //! Tables of tasks, as files and as pasted text: a task per row, and notes on what is skipped.
 //!
-//! Each row needs a length. If there is no arrival column, every task arrives at 0 s. Columns are recognised by the names that courses and simulators use (`names.rs`), such as `Process`, `Arrival Time`, `Burst Time (ms)` and `prio`. Times without a unit are seconds, and memory is in megabytes. Result columns (waiting or turnaround times), titles, comments, empty rows and rows of averages are skipped, and notes report this. Task names are kept unchanged.
+//! Each row needs a length. If there is no arrival column, every task arrives at 0 s. Columns are
+//! recognised by the names that courses and simulators use (`names.rs`), such as `Process`,
+//! `Arrival Time`, `Burst Time (ms)` and `prio`. Times without a unit are seconds, and memory is in
+//! megabytes. Result columns (waiting or turnaround times), titles, comments, empty rows and rows
+//! of averages are skipped, and notes report this. Task names are kept unchanged.
 //!
-//! A log may give a start and an end instead of a length. Arrivals that are dates, Unix times or times of day are relative to the earliest one (`survey.rs`). In `sacct` output (`slurm.rs`), steps and jobs that never started are omitted; `programs.rs` recognises other logs. Unknown headings can be mapped to columns (`map.rs`, `chooser.rs`).
+//! A log may give a start and an end instead of a length. Arrivals that are dates, Unix times or
+//! times of day are relative to the earliest one (`survey.rs`). In `sacct` output (`slurm.rs`),
+//! steps and jobs that never started are omitted; `programs.rs` recognises other logs. Unknown
+//! headings can be mapped to columns (`map.rs`, `chooser.rs`).
 //!
-//! In errors, `column` is the 1-based index of the cell in its row, and `path` is the column's name.
+//! In errors, `column` is the 1-based index of the cell in its row, and `path` is the column's
+//! name.
 
 mod blanks;
 mod bursts;
@@ -60,7 +68,8 @@ pub struct Table {
     pub notes: Vec<String>,
 }
 
-/// Reads the tasks of a table: CSV with any usual separator, Markdown, or what a spreadsheet puts on the clipboard.
+/// Reads the tasks of a table: CSV with any usual separator, Markdown, or what a spreadsheet puts
+/// on the clipboard.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_import as import; }
@@ -69,7 +78,8 @@ pub struct Table {
 /// ```
 ///
 /// # Errors
-/// Returns an error if the table is invalid, with the position of the problem. If the header row is missing, the message suggests one.
+/// Returns an error if the table is invalid, with the position of the problem. If the header row is
+/// missing, the message suggests one.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
     let MappedTable { mut table, additions, .. } = read_mapped(text, &ColumnMap::default())?;
     table.notes.extend((!additions.is_empty()).then(|| NO_BURSTS.to_owned()));
@@ -229,7 +239,8 @@ fn tasks(
     Ok((tasks, additions))
 }
 
-/// Returns whether a log row is a job that can be simulated. `last_job_id` tracks the ID of the last row that was not a job step.
+/// Returns whether a log row is a job that can be simulated. `last_job_id` tracks the ID of the
+/// last row that was not a job step.
 fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
     let id = row.text("id");
     let slurm = row.survey.slurm.as_ref();
@@ -256,7 +267,8 @@ fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
     true
 }
 
-/// Returns whether the arrivals are the first releases of periodic tasks. If an ordinary arrival column has non-zero times, each row is a single job instead.
+/// Returns whether the arrivals are the first releases of periodic tasks. If an ordinary arrival
+/// column has non-zero times, each row is a single job instead.
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
     let Some((index, _)) = sheet.columns.position_of("arrival") else { return true };
     let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
@@ -266,7 +278,8 @@ fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
         || tasks.iter().all(|task| task.arrival.0 == 0)
 }
 
-/// Uses the first column for task names if its heading is empty, as is common in spreadsheets, and no other column has names or IDs.
+/// Uses the first column for task names if its heading is empty, as is common in spreadsheets, and
+/// no other column has names or IDs.
 fn name_from_first_column(sheet: &mut Sheet) {
     let is_unnamed =
         !sheet.columns.has("name") && !sheet.columns.has("id") && sheet.header.get(0) == Some("");

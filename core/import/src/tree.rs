@@ -1,4 +1,5 @@
-//! Typed readers for other programs' YAML and JSON. Errors have their position, and unread fields are reported at the end.
+//! Typed readers for other programs' YAML and JSON. Errors have their position, and unread fields
+//! are reported at the end.
 
 use std::collections::BTreeMap;
 use switchyard_base::hint::{hint, short};

@@ -1,6 +1,12 @@
-//! WfCommons' WfFormat: workflows as they were executed, tasks with their parents, run times and files.
+//! WfCommons' WfFormat: workflows as they were executed, tasks with their parents, run times and
+//! files.
 //!
-//! Supports version 1.5 (`workflow.specification` and `workflow.execution`) and older ones (`workflow.tasks` or `jobs`, with `runtimeInSeconds` or `runtime`). A task waits for its parents and for the tasks that list it as a child. Its work is its run time, and its output is the size of the files it writes, in megabytes. Machines become nodes with the same processors. Data transfers take no time unless the scenario's network has a `bandwidth`. Commands, energy and memory (which is recorded in inconsistent units) are ignored.
+//! Supports version 1.5 (`workflow.specification` and `workflow.execution`) and older ones
+//! (`workflow.tasks` or `jobs`, with `runtimeInSeconds` or `runtime`). A task waits for its parents
+//! and for the tasks that list it as a child. Its work is its run time, and its output is the size
+//! of the files it writes, in megabytes. Machines become nodes with the same processors. Data
+//! transfers take no time unless the scenario's network has a `bandwidth`. Commands, energy and
+//! memory (which is recorded in inconsistent units) are ignored.
 
 use super::Imported;
 use super::tree::{Ignored, field, note_unused_keys, read, read_each, required, text, unexpected};
@@ -88,7 +94,8 @@ struct TaskDescription {
     parents: Vec<String>,
     children: Vec<String>,
     output_files: Vec<String>,
-    /// The size of the output files in bytes. Older versions store this and `run` with the task, and newer ones in separate lists.
+    /// The size of the output files in bytes. Older versions store this and `run` with the task,
+    /// and newer ones in separate lists.
     output: f64,
     run: Run,
 }
@@ -269,7 +276,8 @@ fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
     })
 }
 
-/// Returns the recorded machines if they have unique names and fit every task, or else one machine that fits.
+/// Returns the recorded machines if they have unique names and fit every task, or else one machine
+/// that fits.
 fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut Ignored) -> Vec<NodeSpec> {
     let mut names = BTreeSet::new();
     let has_unique_names = recorded

@@ -75,7 +75,8 @@ impl Builtin {
         }
     }
 
-    /// Returns the search condition of a built-in that demonstrates a liveness failure, which violates no safety property.
+    /// Returns the search condition of a built-in that demonstrates a liveness failure, which
+    /// violates no safety property.
     pub(super) fn condition(&self) -> Option<Text> {
         match self.name {
             "live-partial-5" => {

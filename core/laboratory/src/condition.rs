@@ -20,7 +20,8 @@ pub(super) fn any_violation() -> Text {
 }
 
 impl Condition {
-    /// Parses a property's key, name or violation text, or a predicate in the language of [`switchyard_trace::predicate`]. A bare `p99` means the percentile of all response times.
+    /// Parses a property's key, name or violation text, or a predicate in the language of
+    /// [`switchyard_trace::predicate`]. A bare `p99` means the percentile of all response times.
     pub fn parse(text: &str, names: &Names<'_>) -> Result<Self, String> {
         let text = text.trim();
         let matches_text =
@@ -75,7 +76,8 @@ impl Condition {
         }
     }
 
-    /// Returns the last line of the narrative of a run that meets the condition and ends with `violation`.
+    /// Returns the last line of the narrative of a run that meets the condition and ends with
+    /// `violation`.
     pub fn met_text(&self, violation: Option<Guarantee>) -> Text {
         let Text { en, zh } = match (self, violation) {
             (Self::Predicate(predicate), _) => Text::untranslated(predicate.text()),

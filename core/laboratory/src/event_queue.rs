@@ -1,11 +1,12 @@
-//! The event queue of the laboratory's timed systems, with the timers of their replicas: [`super::store`], [`super::threat`] and
-//! [`super::workbench`].
+//! The event queue of the laboratory's timed systems, with the timers of their replicas:
+//! [`super::store`], [`super::threat`] and [`super::workbench`].
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 
-/// The sort key of an event. Shared links to counterexamples depend on the order in which ties are broken.
+/// The sort key of an event. Shared links to counterexamples depend on the order in which ties are
+/// broken.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct EventKey {
     time: Time,
@@ -17,7 +18,8 @@ struct EventKey {
 /// The rank of messages and timers within an instant.
 pub(super) const DEFAULT_RANK: u8 = 1;
 
-/// A queue of pending events `E`, each for one lane (the index of a node). `T` identifies a replica's timers.
+/// A queue of pending events `E`, each for one lane (the index of a node). `T` identifies a
+/// replica's timers.
 #[derive(Clone)]
 pub(super) struct EventQueue<E, T> {
     events: BTreeMap<EventKey, (usize, E)>,
@@ -59,7 +61,8 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         self.timers.retain(|(owner, _), _| *owner != lane);
     }
 
-    /// Sets or replaces a replica's timer, with a delay drawn uniformly from `min..=max`. `event` builds the expiry event from the timer and its sequence number.
+    /// Sets or replaces a replica's timer, with a delay drawn uniformly from `min..=max`. `event`
+    /// builds the expiry event from the timer and its sequence number.
     pub fn set_timer(
         &mut self,
         now: Time,
@@ -84,7 +87,8 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         }
     }
 
-    /// Returns whether the timer with this sequence number has not been reset or cancelled since its event was popped.
+    /// Returns whether the timer with this sequence number has not been reset or cancelled since
+    /// its event was popped.
     pub fn is_current(&self, lane: usize, timer: T, number: u64) -> bool {
         self.timers.get(&(lane, timer)).is_some_and(|due| due.sequence_number == number)
     }

@@ -1,6 +1,7 @@
 //! Experiments (the laboratory's scenarios), as files and as shareable links.
 //!
-//! A link is `x1.` followed by the base64url encoding of zlib-compressed text. The text may be any input that the laboratory can open.
+//! A link is `x1.` followed by the base64url encoding of zlib-compressed text. The text may be any
+//! input that the laboratory can open.
 
 use super::model::Textbook;
 use super::replicas::Step;
@@ -12,7 +13,8 @@ use switchyard_scenario::is_default;
 use switchyard_scenario::{Problem, ScenarioError, read_checked, to_yaml};
 use switchyard_session::link::{LINK_LIMIT, pack, unpack};
 
-/// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of them.
+/// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of
+/// them.
 pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
 /// The maximum length of a text that gets a link: browsers accept URLs of about 2 MB.
@@ -57,7 +59,8 @@ pub(super) enum System<'a> {
 }
 
 impl Experiment {
-    /// Reads and checks YAML or JSON, with some values replaced as in [`switchyard_scenario::Scenario::parse_with`].
+    /// Reads and checks YAML or JSON, with some values replaced as in
+    /// [`switchyard_scenario::Scenario::parse_with`].
     ///
     /// # Errors
     /// Returns an error if the text is invalid, with the first problem and its location.
@@ -105,7 +108,8 @@ impl Experiment {
         }
     }
 
-    /// Returns a copy with only the version and title, as a template for another run. The summary is dropped because it describes this run.
+    /// Returns a copy with only the version and title, as a template for another run. The summary
+    /// is dropped because it describes this run.
     pub(super) fn empty_copy(&self) -> Self {
         Self { version: self.version, title: self.title.clone(), ..Self::default() }
     }
@@ -115,7 +119,8 @@ pub(super) fn to_link(text: &str) -> Option<String> {
     (text.len() <= LINK_TEXT_MAX).then(|| format!("{LINK_PREFIX}{}", pack(text.as_bytes())))
 }
 
-/// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any other input.
+/// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any
+/// other input.
 pub(super) fn from_link(link: &str) -> Option<Result<String, String>> {
     let payload = link
         .rsplit('#')

@@ -3,7 +3,8 @@
 use switchyard_consensus::Invariant;
 use switchyard_diagram::{Text, text};
 
-/// An invariant that the scheduler simulation checks, or a property that only the laboratory checks.
+/// An invariant that the scheduler simulation checks, or a property that only the laboratory
+/// checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Guarantee {
     Log(Invariant),
@@ -13,7 +14,8 @@ pub(super) enum Guarantee {
     Linearizability,
     /// Liveness, as defined in [`switchyard_world::progress`].
     Progress,
-    /// A Raft replica that refuses a vote leaves its election timer running (figure 2 of the paper).
+    /// A Raft replica that refuses a vote leaves its election timer running (figure 2 of the
+    /// paper).
     ElectionTimer,
     /// A Raft replica starts an election only on a pre-vote for that election's term.
     PreVoteTerm,

@@ -1,8 +1,14 @@
-//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule or of a scheduler scenario.
+//! The hunt, a random search for counterexamples. This module maps each seed to a run of a schedule
+//! or of a scheduler scenario.
 //!
-//! The first seeds keep the user's settings, since a counterexample with those is the most useful. If the target is a safety violation, later seeds vary the protocol's parameters. A protocol with an injected bug (`mistake`) is then also tried in other systems than the file's: some bugs need clocks or membership changes, which only a timed run with random faults has, and others need a message order that only a random walk finds.
+//! The first seeds keep the user's settings, since a counterexample with those is the most useful.
+//! If the target is a safety violation, later seeds vary the protocol's parameters. A protocol with
+//! an injected bug (`mistake`) is then also tried in other systems than the file's: some bugs need
+//! clocks or membership changes, which only a timed run with random faults has, and others need a
+//! message order that only a random walk finds.
 //!
-//! If no bug is injected, every other later seed draws the parameters from wide ranges and delays messages.
+//! If no bug is injected, every other later seed draws the parameters from wide ranges and delays
+//! messages.
 
 use super::builtin::builtins;
 use super::condition::Condition;
@@ -17,7 +23,8 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
 use switchyard_scenario::{Scenario, VERSION};
 
-/// The number of initial seeds that leave the parameters unchanged: about half a second of walks, or of scenario runs below.
+/// The number of initial seeds that leave the parameters unchanged: about half a second of walks,
+/// or of scenario runs below.
 const UNVARIED_WALKS: u64 = 3_000;
 const UNVARIED_WORLDS: u64 = 128;
 /// The number of random walks that replace one run of a scenario.
@@ -137,7 +144,8 @@ impl<'a> Hunt<'a> {
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
             Target::World(scenario) => {
-                // The scenario's own faults name its nodes, and may upset the clocks that a lease would rely on.
+                // The scenario's own faults name its nodes, and may upset the clocks that a lease
+                // would rely on.
                 let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
                 let is_fixed =
                     |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
@@ -145,7 +153,8 @@ impl<'a> Hunt<'a> {
                     wide_params::draw(original, |key| !is_fixed(key) && self.can_vary(key), rng);
                 let varied = Scenario { control: Some(control), ..scenario.clone() };
                 let faults = script::faults_with_late_messages(&varied, seed);
-                // A value or a delay may conflict with the rest of the scenario, which is no error of its author.
+                // A value or a delay may conflict with the rest of the scenario, which is no error
+                // of its author.
                 if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() })
                     .check()
                     .is_err()
@@ -200,7 +209,8 @@ impl<'a> Hunt<'a> {
         self.walk(original, self.vary_learners(original, control, rng), seed)
     }
 
-    /// Returns `original` with `control` and sometimes a learner, or unchanged if that would make too many replicas.
+    /// Returns `original` with `control` and sometimes a learner, or unchanged if that would make
+    /// too many replicas.
     fn vary_learners(
         &self,
         original: &Schedule,
@@ -241,7 +251,8 @@ impl<'a> Hunt<'a> {
         })
     }
 
-    /// Searches one timed simulation of only the control plane, with varied parameters and random faults.
+    /// Searches one timed simulation of only the control plane, with varied parameters and random
+    /// faults.
     fn run_control_plane(
         &self,
         original: &ControlPolicy,

@@ -1,4 +1,5 @@
-//! The laboratory: small systems whose safety properties are checked, and searches for counterexamples.
+//! The laboratory: small systems whose safety properties are checked, and searches for
+//! counterexamples.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_laboratory as lab; }
@@ -29,7 +30,8 @@
 //! | `hunt` | the random search for counterexamples |
 //! | `subject` | the one interface to all of them |
 //!
-//! This crate must not depend on the importers. Programs use it through the `switchyard` crate, which has an overview of all crates; used directly, it has no compatibility guarantee.
+//! This crate must not depend on the importers. Programs use it through the `switchyard` crate,
+//! which has an overview of all crates; used directly, it has no compatibility guarantee.
 
 mod guarantee;
 mod condition;

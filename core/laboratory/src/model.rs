@@ -1,4 +1,5 @@
-//! Textbook models of two-phase commit and single-decree Paxos, small enough to explore every interleaving.
+//! Textbook models of two-phase commit and single-decree Paxos, small enough to explore every
+//! interleaving.
 
 use super::Exploration;
 use super::report::exploration;
@@ -83,7 +84,8 @@ impl Textbook {
         with_model!(self, |model, steps| record(model, steps))
     }
 
-    /// Explores the model's states. `to_yaml` serialises a copy of the model whose steps are a path that was found.
+    /// Explores the model's states. `to_yaml` serialises a copy of the model whose steps are a path
+    /// that was found.
     pub(super) fn explore(
         &self,
         limits: &Limits,

@@ -1,6 +1,7 @@
 //! Varies a protocol's parameters during a random search, and describes them in the verdict.
 //!
-//! Pre-votes, leader stickiness and large batches make the interleavings that expose bugs rare. Safety must not depend on any of them, so a search may change them.
+//! Pre-votes, leader stickiness and large batches make the interleavings that expose bugs rare.
+//! Safety must not depend on any of them, so a search may change them.
 
 use super::guarantee::Guarantee;
 use switchyard_base::clock::Duration;
@@ -11,7 +12,8 @@ use switchyard_consensus::{
 };
 use switchyard_diagram::{Text, text};
 
-/// The variations: a parameter, an alternative value, and its probability in eighths. If two entries for one parameter are drawn, the later wins.
+/// The variations: a parameter, an alternative value, and its probability in eighths. If two
+/// entries for one parameter are drawn, the later wins.
 const VARIED: [(&str, Value, u64); 13] = [
     ("nodes", Value::Integer(4), 2),
     ("nodes", Value::Integer(5), 2),
@@ -61,7 +63,8 @@ pub(super) fn revert_unneeded(
     found
 }
 
-/// Returns whether the protocol answers reads immediately from local state, and so does not guarantee that they are fresh.
+/// Returns whether the protocol answers reads immediately from local state, and so does not
+/// guarantee that they are fresh.
 pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
     control.params().any(|(param, value)| match (param.kind, value) {
         (ParamKind::Choice { options, .. }, Value::Choice(index)) => {
@@ -97,7 +100,8 @@ pub(super) fn violation_causes(control: &ControlPolicy, violation: Option<Guaran
     rule.into_iter().chain(is_allowed.then(local_reads_text)).collect()
 }
 
-/// Returns a sentence that lists `extra_changes` and the parameters in which `found` differs from `original`, if there are any.
+/// Returns a sentence that lists `extra_changes` and the parameters in which `found` differs from
+/// `original`, if there are any.
 pub(super) fn describe_changes(
     original: &ControlPolicy,
     found: &ControlPolicy,
@@ -127,7 +131,8 @@ pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Text>) -> Text 
     Text { en: en.join(" "), zh: zh.concat() }
 }
 
-/// Describes a replica's role, term, log and commit index. Paxos logs only chosen values, so its acceptor's ballots are added.
+/// Describes a replica's role, term, log and commit index. Paxos logs only chosen values, so its
+/// acceptor's ballots are added.
 pub(super) fn describe_replica(
     control: &ControlPolicy,
     name: &str,

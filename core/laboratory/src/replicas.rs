@@ -1,6 +1,10 @@
-//! An untimed model of a protocol's replicas, which replicate one register through their log. The caller chooses each step.
+//! An untimed model of a protocol's replicas, which replicate one register through their log. The
+//! caller chooses each step.
 //!
-//! Disk writes are durable immediately. Any timer may fire at any time, with one exception: a lease is safe only because it expires before other replicas time out, so all leases expire before a step that represents waiting. If clock drift is bounded, `lease_clock` ends only the leases that must have expired.
+//! Disk writes are durable immediately. Any timer may fire at any time, with one exception: a lease
+//! is safe only because it expires before other replicas time out, so all leases expire before a
+//! step that represents waiting. If clock drift is bounded, `lease_clock` ends only the leases that
+//! must have expired.
 
 mod step;
 mod lease_clock;

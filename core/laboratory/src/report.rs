@@ -17,7 +17,8 @@ pub struct About {
     pub link: Option<String>,
     /// Whether the input is a scheduler scenario, which the playground page shows.
     pub on_playground: bool,
-    /// Suggested conditions for a random search, with the default first. Empty if the input cannot be searched.
+    /// Suggested conditions for a random search, with the default first. Empty if the input cannot
+    /// be searched.
     pub conditions: Vec<Text>,
     /// Whether all interleavings can be explored.
     pub explorable: bool,
@@ -42,7 +43,8 @@ pub struct Counterexample {
     pub storyboard: Vec<Text>,
 }
 
-/// Converts a model checker's report into an `Exploration`. `names` has one name per finding, and `to_yaml` turns a path into a scenario file.
+/// Converts a model checker's report into an `Exploration`. `names` has one name per finding, and
+/// `to_yaml` turns a path into a scenario file.
 pub(super) fn exploration<S>(
     report: Report<S>,
     names: Vec<Text>,

@@ -1,4 +1,5 @@
-//! Schedules, which are explicit step sequences for a protocol's replicas, and the random and exhaustive searches over them.
+//! Schedules, which are explicit step sequences for a protocol's replicas, and the random and
+//! exhaustive searches over them.
 
 use super::condition::{Condition, any_violation};
 use super::guarantee::Guarantee;
@@ -28,7 +29,8 @@ const EXTRA_STEPS: usize = 5;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Schedule {
-    /// The protocol, as in a scheduler scenario. Its durations matter only if `at_most.drift` is set.
+    /// The protocol, as in a scheduler scenario. Its durations matter only if `at_most.drift` is
+    /// set.
     pub control: ControlPolicy,
     /// The number of additional replicas that receive the log but do not vote.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -87,7 +89,8 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// Returns the limits indexed by [`Step::verb_index`], with `None` for the steps that deliver or drop messages.
+    /// Returns the limits indexed by [`Step::verb_index`], with `None` for the steps that deliver
+    /// or drop messages.
     fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
         let Self {
             campaigns,
@@ -217,7 +220,8 @@ impl Schedule {
         self.at_most.drift.is_some()
     }
 
-    /// Returns this schedule with the timing model enabled. The drift defaults to what the protocol allows, rounded down to a whole percent.
+    /// Returns this schedule with the timing model enabled. The drift defaults to what the protocol
+    /// allows, rounded down to a whole percent.
     pub(super) fn timed(&self) -> Self {
         let percent = self.control.build().drift_allowed_ppm().unwrap_or(0) / 10_000;
         self.with_drift(self.at_most.drift.or(Some(DRIFT_MAX.min(f64::from(percent) / 100.0))))
@@ -277,7 +281,8 @@ impl Schedule {
         Condition::parse(text, &self.start(false).names())
     }
 
-    /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the parameters reset to those of `original` where possible.
+    /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the
+    /// parameters reset to those of `original` where possible.
     pub(super) fn counterexample(
         mut self,
         original: &Self,
@@ -349,7 +354,8 @@ impl Schedule {
         );
     }
 
-    /// Estimates the probability of `condition` after each step, from random walks that are a little longer than the rest of the run.
+    /// Estimates the probability of `condition` after each step, from random walks that are a
+    /// little longer than the rest of the run.
     pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         let mut replicas = self.start(false);
         let parsed = Condition::parse(condition, &replicas.names())?;
@@ -436,7 +442,8 @@ pub(super) struct StateSpace {
 }
 
 impl StateSpace {
-    /// Searches the states. Each reported path is a complete schedule, including the prefix and any steps that expose a stale read.
+    /// Searches the states. Each reported path is a complete schedule, including the prefix and any
+    /// steps that expose a stale read.
     pub fn explore(
         &self,
         limits: &Limits,
@@ -480,7 +487,8 @@ impl Model for StateSpace {
         next.take_step(step).then_some(next)
     }
 
-    /// Hashes the state with the budget used, which determines the enabled steps, and with the predicates' values, which can depend on the last step's events.
+    /// Hashes the state with the budget used, which determines the enabled steps, and with the
+    /// predicates' values, which can depend on the last step's events.
     fn fingerprint(&self, state: &Replicas) -> u64 {
         let used: [u8; Step::VERB_COUNT] =
             std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));

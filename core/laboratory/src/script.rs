@@ -1,4 +1,5 @@
-//! Searches a scheduler scenario for failures, by varying the seed and adding random faults to its script.
+//! Searches a scheduler scenario for failures, by varying the seed and adding random faults to its
+//! script.
 
 mod late_messages;
 mod storyboard;
@@ -28,13 +29,16 @@ use switchyard_world::world::World;
 
 /// The maximum number of simulation steps in one run of a search.
 const STEPS_MAX: u64 = 2_000_000;
-/// The number of steps between evaluations of a predicate with a metric, which needs a full view of the world. The predicate is also evaluated at the end.
+/// The number of steps between evaluations of a predicate with a metric, which needs a full view of
+/// the world. The predicate is also evaluated at the end.
 const METRIC_INTERVAL: u64 = 128;
-/// The number of steps between liveness checks, which scan every unfinished task. Liveness is also checked at the end.
+/// The number of steps between liveness checks, which scan every unfinished task. Liveness is also
+/// checked at the end.
 const PROGRESS_EVERY: u64 = 4_096;
 /// The time at which random faults end in a run that has no `until`.
 const DEFAULT_FAULTS_END: Time = Time(10_000_000);
-/// The number of equal intervals at which `futures` estimates a probability, and the maximum number of script times that it adds.
+/// The number of equal intervals at which `futures` estimates a probability, and the maximum number
+/// of script times that it adds.
 const ESTIMATE_COUNT: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
@@ -50,7 +54,8 @@ pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     replica_conditions.chain(task_conditions.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
-/// Runs `scenario` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with the parameters reset to those of `original` where possible.
+/// Runs `scenario` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
+/// the parameters reset to those of `original` where possible.
 pub(super) fn counterexample(
     scenario: &Scenario,
     original: Option<&ControlPolicy>,
@@ -122,7 +127,8 @@ pub(super) fn counterexample(
     }))
 }
 
-/// Returns a scenario with only a control plane, and random faults for `seed`. The faults begin at time zero and are about as frequent as messages.
+/// Returns a scenario with only a control plane, and random faults for `seed`. The faults begin at
+/// time zero and are about as frequent as messages.
 pub(super) fn control_plane_scenario(
     control: ControlPolicy,
     seed: u64,
@@ -147,7 +153,8 @@ pub(super) fn control_plane_scenario(
     Ok((Scenario { until: Some(end + Duration::from_millis(400)), ..scenario }, steps))
 }
 
-/// Clamps clock rates to the drift that the protocol allows. Leases assume that bound, so a run beyond it shows nothing about the protocol.
+/// Clamps clock rates to the drift that the protocol allows. Leases assume that bound, so a run
+/// beyond it shows nothing about the protocol.
 fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
     let Some(allowed) =
         scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm())
@@ -163,7 +170,8 @@ fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
     }
 }
 
-/// Returns the random faults for `seed`. They fall in the first half of the run, so that later failures are due to the system itself.
+/// Returns the random faults for `seed`. They fall in the first half of the run, so that later
+/// failures are due to the system itself.
 pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
     let mut names = scenario.names();
@@ -192,7 +200,8 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
                 Storm::write,
                 turns,
             );
-            // Membership is part of the configuration, so random faults change it only if the scenario does.
+            // Membership is part of the configuration, so random faults change it only if the
+            // scenario does.
             let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
             let may_change = abilities.membership && scenario.script.iter().any(is_change);
             steps.into_iter().filter(|step| may_change || !is_change(step)).collect()
@@ -232,7 +241,10 @@ impl Sink for StepEvents {
     }
 }
 
-/// Returns whether a fast run, without a trace or per-step checks, shows that the condition never holds. This is sound because a log violation persists, and liveness is checked at the same steps as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not guaranteed then.
+/// Returns whether a fast run, without a trace or per-step checks, shows that the condition never
+/// holds. This is sound because a log violation persists, and liveness is checked at the same steps
+/// as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not
+/// guaranteed then.
 fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     let names_event =
         |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
@@ -300,7 +312,8 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
     None
 }
 
-/// Estimates the probability of `condition` at times up to its first occurrence, by continuing the run with other seeds and without the rest of the script.
+/// Estimates the probability of `condition` at times up to its first occurrence, by continuing the
+/// run with other seeds and without the rest of the script.
 pub(super) fn futures(
     scenario: &Scenario,
     condition: &str,

@@ -24,7 +24,8 @@ pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) ->
     }
 }
 
-/// Returns `items` without the first pair whose removal keeps `holds` true. A fault and its recovery can only be removed together, however far apart they are.
+/// Returns `items` without the first pair whose removal keeps `holds` true. A fault and its
+/// recovery can only be removed together, however far apart they are.
 fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) -> Option<Vec<T>> {
     /// The maximum length at which pairs are tried, since their number grows quadratically.
     const ITEMS_MAX: usize = 30;

@@ -1,6 +1,11 @@
-//! A timed simulation of a replicated store with clients, whose history is checked against a consistency model.
+//! A timed simulation of a replicated store with clients, whose history is checked against a
+//! consistency model.
 //!
-//! The store runs on one node, on the log of any consensus protocol, or on leaderless quorums. Clients read and write, or run a coordination recipe such as a lock. Every random draw is a function of the seed, a location and a time, so removing a step from the script does not change the delays of the others; shrinking relies on that. The manual describes the fields and the rules.
+//! The store runs on one node, on the log of any consensus protocol, or on leaderless quorums.
+//! Clients read and write, or run a coordination recipe such as a lock. Every random draw is a
+//! function of the seed, a location and a time, so removing a step from the script does not change
+//! the delays of the others; shrinking relies on that. The manual describes the fields and the
+//! rules.
 
 mod level;
 mod settings;
@@ -48,7 +53,8 @@ pub struct Store {
     /// The maximum duration of the run.
     #[serde(skip_serializing_if = "is_millis::<10_000>")]
     pub until: Duration,
-    /// The consensus protocol that replicates the store's log. If neither this nor `quorum` is set, there is one node.
+    /// The consensus protocol that replicates the store's log. If neither this nor `quorum` is set,
+    /// there is one node.
     #[serde(skip_serializing_if = "is_default")]
     pub control: Option<ControlPolicy>,
     /// Replication without a leader.
@@ -95,7 +101,8 @@ impl Default for Store {
 }
 
 impl Store {
-    /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error as its only fact.
+    /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error
+    /// as its only fact.
     pub fn run(&self, seed: u64) -> Recording {
         if let Err(error) = self.check() {
             return Recording { facts: vec![Text::untranslated(error)], ..Recording::default() };
@@ -118,7 +125,8 @@ impl Store {
         self.quorum.as_ref().map_or_else(|| self.plan().nodes().max(1), Quorum::ring_size)
     }
 
-    /// Returns the names of the diagram's lanes: the clients, the nodes, and then the resource that a lock protects.
+    /// Returns the names of the diagram's lanes: the clients, the nodes, and then the resource that
+    /// a lock protects.
     fn lane_names(&self) -> Vec<String> {
         let clients = ('A'..='Z').take(self.clients.count as usize).map(String::from);
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
@@ -137,7 +145,8 @@ impl Store {
             || self.script.iter().any(|step| step.transaction.is_some())
     }
 
-    /// Returns whether each read returns the value of a single write, which the checkers of the weaker models need.
+    /// Returns whether each read returns the value of a single write, which the checkers of the
+    /// weaker models need.
     fn reads_identify_writes(&self) -> bool {
         self.has_only_reads_and_writes()
             && self.quorum.as_ref().is_none_or(|quorum| quorum.versions != Versions::Vectors)

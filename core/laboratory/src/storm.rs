@@ -1,6 +1,8 @@
-//! Generates storms: scripts of random faults and writes that are about as frequent as messages, to reach the rare interleavings that expose bugs.
+//! Generates storms: scripts of random faults and writes that are about as frequent as messages, to
+//! reach the rare interleavings that expose bugs.
 //!
-//! Each storm uses some kinds of fault and leaves the others out (Groce and others, "Swarm Testing", 2012).
+//! Each storm uses some kinds of fault and leaves the others out (Groce and others, "Swarm
+//! Testing", 2012).
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -95,7 +97,8 @@ impl Storm {
         }
     }
 
-    /// Runs `turns` turns, each with a generator chosen from `always_enabled` and six random picks of `kinds`. Returns the script and the time at which the last turn ends.
+    /// Runs `turns` turns, each with a generator chosen from `always_enabled` and six random picks
+    /// of `kinds`. Returns the script and the time at which the last turn ends.
     pub fn generate(
         mut self,
         kinds: &[Kind],
@@ -159,7 +162,8 @@ impl Storm {
         self.wait(8);
     }
 
-    /// Starts an election in which the candidate reaches a different majority in each round trip, and finally none.
+    /// Starts an election in which the candidate reaches a different majority in each round trip,
+    /// and finally none.
     fn lead_shifting_majorities(&mut self) {
         let node = self.split();
         self.add(Input::Timeout(node.clone()));
@@ -175,7 +179,8 @@ impl Storm {
         }
     }
 
-    /// Isolates a leader as it removes a voter, and makes its successor remove another as soon as it is elected. Then connects the first leader to the voter that the second removed.
+    /// Isolates a leader as it removes a voter, and makes its successor remove another as soon as
+    /// it is elected. Then connects the first leader to the voter that the second removed.
     fn remove_under_two_leaders(&mut self) {
         let nodes = self.shuffled_nodes();
         let [first, second, removed, rest @ ..] = &nodes[..] else { return };
@@ -235,7 +240,8 @@ impl Storm {
         }
     }
 
-    /// Forces an election at a random node and reads from it during the next round trips, to hit the short window after a leader change.
+    /// Forces an election at a random node and reads from it during the next round trips, to hit
+    /// the short window after a leader change.
     fn read_after_timeout(&mut self) {
         let node = self.shuffled_nodes().remove(0);
         self.add(Input::Timeout(node.clone()));

@@ -1,4 +1,5 @@
-//! [`LabInput`], the common interface to every laboratory input: running it, searching it randomly or exhaustively, and estimating probabilities.
+//! [`LabInput`], the common interface to every laboratory input: running it, searching it randomly
+//! or exhaustively, and estimating probabilities.
 
 use super::Exploration;
 use super::builtin::{Builtin, builtins};
@@ -18,7 +19,8 @@ use switchyard_session::{builtin, link};
 
 /// The maximum number of continuations sampled from one point in a run.
 const SAMPLES_MAX: u32 = 10_000;
-/// The state limit for exploring real replicas, whose states take kilobytes where a textbook model's take bytes.
+/// The state limit for exploring real replicas, whose states take kilobytes where a textbook
+/// model's take bytes.
 const REPLICA_STATES_MAX: u64 = 3_000_000;
 
 /// An experiment, a scheduler scenario, or an imported history or trace.
@@ -27,7 +29,8 @@ pub struct LabInput {
     text: String,
     kind: Kind,
     builtin: Option<&'static Builtin>,
-    /// The source text followed by its overrides. A random search varies only the parameters that are not named here.
+    /// The source text followed by its overrides. A random search varies only the parameters that
+    /// are not named here.
     fixed_yaml: Option<String>,
     /// Whether an exploration begins where the steps of the schedule end.
     after_steps: bool,
@@ -41,7 +44,8 @@ enum Kind {
 }
 
 impl LabInput {
-    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the playground, or the contents of a file.
+    /// Opens `text`, which may be the name of a built-in, a link from the laboratory or the
+    /// playground, or the contents of a file.
     ///
     /// # Errors
     /// Returns an error if the input is invalid, with the problem and its location.
@@ -49,7 +53,8 @@ impl LabInput {
         Self::open_with(text, &[])
     }
 
-    /// Opens `text` like [`LabInput::open`], applying `overrides` as pairs of path and value. For a ShiViz log, `execution` (from 1) and `pattern` can be set.
+    /// Opens `text` like [`LabInput::open`], applying `overrides` as pairs of path and value. For a
+    /// ShiViz log, `execution` (from 1) and `pattern` can be set.
     ///
     /// # Errors
     /// Returns an error if the input or an override is invalid, with the problem and its location.
@@ -109,7 +114,8 @@ impl LabInput {
         })
     }
 
-    /// Returns whether `text` is the name of a built-in experiment, a laboratory link, or the source of an experiment.
+    /// Returns whether `text` is the name of a built-in experiment, a laboratory link, or the
+    /// source of an experiment.
     pub fn is_experiment(text: &str) -> bool {
         let has_system =
             |text: &str| top_keys(text).iter().any(|key| SYSTEMS.contains(&key.as_ref()));
@@ -160,7 +166,8 @@ impl LabInput {
         }
     }
 
-    /// Returns the recording of the input's run, or `None` for a scheduler scenario, which the playground shows instead.
+    /// Returns the recording of the input's run, or `None` for a scheduler scenario, which the
+    /// playground shows instead.
     ///
     /// # Errors
     /// Returns an error if the experiment is invalid.
@@ -179,7 +186,9 @@ impl LabInput {
         })
     }
 
-    /// Tries `seeds` in order until `condition` holds in a run, and shrinks that run. `progress` receives the number of seeds tried, and returns false to cancel. Later seeds vary the protocol parameters that the source text does not name.
+    /// Tries `seeds` in order until `condition` holds in a run, and shrinks that run. `progress`
+    /// receives the number of seeds tried, and returns false to cancel. Later seeds vary the
+    /// protocol parameters that the source text does not name.
     ///
     /// # Errors
     /// Returns an error if `condition` is invalid or the input cannot be searched.
@@ -274,7 +283,8 @@ impl LabInput {
     /// Visits every interleaving of steps within `limits`. `progress` returns false to cancel.
     ///
     /// # Errors
-    /// Returns an error if the input is neither a schedule nor a model, or if [`LabInput::after_steps`] was used on a model.
+    /// Returns an error if the input is neither a schedule nor a model, or if
+    /// [`LabInput::after_steps`] was used on a model.
     pub fn explore(
         &self,
         limits: &Limits,
@@ -305,10 +315,12 @@ impl LabInput {
         }
     }
 
-    /// Estimates the probability of `condition` at points before it first holds, by counting how many of `samples` random continuations also reach it.
+    /// Estimates the probability of `condition` at points before it first holds, by counting how
+    /// many of `samples` random continuations also reach it.
     ///
     /// # Errors
-    /// Returns an error if `condition` is invalid or does not hold in this run, or if the input cannot be searched.
+    /// Returns an error if `condition` is invalid or does not hold in this run, or if the input
+    /// cannot be searched.
     pub fn futures(&self, condition: &str, samples: u32) -> Result<(Vec<Chance>, Scale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
         match (&self.kind, self.system()) {
@@ -350,7 +362,8 @@ impl LabInput {
     }
 }
 
-/// Resolves an override's path. An experiment's `until` is nested under its `store` or `threat` key.
+/// Resolves an override's path. An experiment's `until` is nested under its `store` or `threat`
+/// key.
 fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, String> {
     let has = |system: &str| keys.iter().any(|key| key == system);
     match path {
@@ -374,7 +387,8 @@ fn selection(overrides: &[(&str, &str)]) -> Result<Selection, String> {
     Ok(selection)
 }
 
-/// Marks a recording without a history as checked, by giving it a `question`. This distinguishes an experiment from an imported trace, which is not checked.
+/// Marks a recording without a history as checked, by giving it a `question`. This distinguishes an
+/// experiment from an imported trace, which is not checked.
 fn as_checked(mut recording: Recording) -> Recording {
     if recording.history.is_none() {
         let question = Question {

@@ -1,6 +1,10 @@
-//! A small scheduler under attack, after D. Dolev and A. Yao, "On the Security of Public Key Protocols" (1983).
+//! A small scheduler under attack, after D. Dolev and A. Yao, "On the Security of Public Key
+//! Protocols" (1983).
 //!
-//! Messages are symbolic terms, and cryptography is perfect: a term can be decrypted only with its key. The attacker learns by the rules in `knowledge`, sends only what it can derive, and never inspects which defences are enabled; the receivers' checks decide the outcome. The manual describes the file format and the simplifications.
+//! Messages are symbolic terms, and cryptography is perfect: a term can be decrypted only with its
+//! key. The attacker learns by the rules in `knowledge`, sends only what it can derive, and never
+//! inspects which defences are enabled; the receivers' checks decide the outcome. The manual
+//! describes the file format and the simplifications.
 
 mod script;
 mod check;
@@ -119,7 +123,9 @@ pub enum Defence {
 }
 
 impl Threat {
-    /// Runs the scenario. The recording's `facts` list what the attacker knows and has done, and which defences would change the outcome if toggled. A scenario that fails [`Self::check`] gives an empty recording.
+    /// Runs the scenario. The recording's `facts` list what the attacker knows and has done, and
+    /// which defences would change the outcome if toggled. A scenario that fails [`Self::check`]
+    /// gives an empty recording.
     pub fn run(&self, seed: u64) -> Recording {
         self.check()
             .map_or_else(|_| Recording::default(), |()| report::compare_defences(self, seed))
@@ -134,7 +140,8 @@ impl Threat {
         Self { defences: &self.defences ^ &BTreeSet::from([defence]), ..self.clone() }
     }
 
-    /// Returns the names of the clients, control nodes and workers. An index into this list is called a lane; the attacker's lane comes last.
+    /// Returns the names of the clients, control nodes and workers. An index into this list is
+    /// called a lane; the attacker's lane comes last.
     fn names(&self) -> Vec<String> {
         let numbered = |prefix, count| (1..=count).map(move |number| format!("{prefix}{number}"));
         let clients = self.clients.iter().map(|client| client.name.clone());

@@ -6,7 +6,9 @@ use super::shrink::shrink;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
-/// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`]. Each walk draws one weight per row, so that some walks omit the steps that would undo the effect of other steps (Groce and others, "Swarm Testing", 2012).
+/// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`].
+/// Each walk draws one weight per row, so that some walks omit the steps that would undo the effect
+/// of other steps (Groce and others, "Swarm Testing", 2012).
 const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
     [2, 4, 4, 8],
     [0, 0, 0, 1],
@@ -22,7 +24,8 @@ const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
     [0, 0, 3, 8],
 ];
 
-/// Takes up to `length` random steps from `replicas`, and returns them as soon as `condition` holds.
+/// Takes up to `length` random steps from `replicas`, and returns them as soon as `condition`
+/// holds.
 pub(super) fn walk(
     mut replicas: Replicas,
     condition: &Condition,
@@ -73,7 +76,8 @@ pub(super) fn choose<'a>(
     enabled.iter().filter(|step| step.verb_index() == verb).nth(rng.below(counts[verb]) as usize)
 }
 
-/// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps used, or `None` if it never holds.
+/// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps
+/// used, or `None` if it never holds.
 pub(super) fn replay(
     start: &Replicas,
     steps: &[Step],
@@ -87,7 +91,8 @@ pub(super) fn replay(
     Some((replicas, steps.len() - rest.len()))
 }
 
-/// Removes steps, and replaces pairs of steps by one `Step::Talk`, for as long as `condition` is still reached.
+/// Removes steps, and replaces pairs of steps by one `Step::Talk`, for as long as `condition` is
+/// still reached.
 pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condition) -> Vec<Step> {
     let mut holds = |steps: &[Step]| replay(start, steps, condition).is_some();
     let groups = groups(start.replica_set());

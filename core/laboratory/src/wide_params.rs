@@ -1,6 +1,8 @@
 //! Draws a protocol's parameters from wide ranges, to try its optional features in combination.
 //!
-//! [`super::protocol_params::vary`] mostly switches features off, which exposes an injected bug sooner. This module mostly leaves them on, because a bug in a feature cannot appear while the feature is off.
+//! [`super::protocol_params::vary`] mostly switches features off, which exposes an injected bug
+//! sooner. This module mostly leaves them on, because a bug in a feature cannot appear while the
+//! feature is off.
 
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Param, ParamKind, Value};
@@ -29,7 +31,8 @@ const VALUES: [(&str, &[u32]); 14] = [
     ("trailing_entries", &[1, 3]),
 ];
 
-/// Returns `original` with random values for some of the parameters that `can_vary` allows. A value that conflicts with the others is skipped.
+/// Returns `original` with random values for some of the parameters that `can_vary` allows. A value
+/// that conflicts with the others is skipped.
 pub(super) fn draw(
     original: &ControlPolicy,
     can_vary: impl Fn(&str) -> bool,

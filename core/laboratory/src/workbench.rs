@@ -1,6 +1,9 @@
 //! The workbench: network, clients and faults for nodes that speak the protocol of Maelstrom.
 //!
-//! A [`Test`] and a seed determine a [`Script`] of operations and faults. [`Test::run`] runs it against [`Nodes`], and [`Run::judge`] checks the history. This module uses no processes, files or wall clock: the `Nodes` implementation controls how time passes, so one event loop serves both virtual and real time.
+//! A [`Test`] and a seed determine a [`Script`] of operations and faults. [`Test::run`] runs it
+//! against [`Nodes`], and [`Run::judge`] checks the history. This module uses no processes, files
+//! or wall clock: the `Nodes` implementation controls how time passes, so one event loop serves
+//! both virtual and real time.
 //!
 //! The modules, in dependency order:
 //!

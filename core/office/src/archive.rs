@@ -42,7 +42,8 @@ impl UnpackBudget {
         name.starts_with('.') || IGNORED_NAMES.contains(&name)
     }
 
-    /// Returns the files inside `file` if it is an archive, and otherwise `file` itself. A rejected archive is returned as one unreadable file.
+    /// Returns the files inside `file` if it is an archive, and otherwise `file` itself. A rejected
+    /// archive is returned as one unreadable file.
     pub fn expand(&mut self, file: File) -> Vec<File> {
         let Some(bytes) = file.bytes.as_ref().ok().filter(|bytes| is_archive(bytes)) else {
             return vec![file];

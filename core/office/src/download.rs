@@ -1,6 +1,7 @@
 //! Groups the files downloaded from a course system by student.
 //!
-//! Moodle and Canvas encode the student in the name of a folder or file. In any other download, each top-level folder or file counts as one student.
+//! Moodle and Canvas encode the student in the name of a folder or file. In any other download,
+//! each top-level folder or file counts as one student.
 
 use super::{File, TEXT_MAX};
 use anyhow::{Result, ensure};
@@ -24,7 +25,8 @@ pub struct Author {
     pub name: String,
     /// The user id in Canvas, or empty.
     pub id: String,
-    /// The participant number in Moodle, or empty. Moodle generates a new one for each assignment, so it is not a user id.
+    /// The participant number in Moodle, or empty. Moodle generates a new one for each assignment,
+    /// so it is not a user id.
     pub moodle_participant: String,
 }
 
@@ -41,7 +43,8 @@ impl<'a> StudentFiles<'a> {
         Self { path: path.to_owned(), author: Author::named(&name), files }
     }
 
-    /// Returns whether the submission is a standalone file whose name follows neither Moodle's nor Canvas's pattern.
+    /// Returns whether the submission is a standalone file whose name follows neither Moodle's nor
+    /// Canvas's pattern.
     pub fn is_loose(&self) -> bool {
         self.author.id.is_empty()
             && self.author.moodle_participant.is_empty()
@@ -88,7 +91,8 @@ fn parse_moodle(part: &str) -> Option<Author> {
     Some(Author { moodle_participant: number.to_owned(), ..Author::named(name) })
 }
 
-/// Parses a Canvas name of the form `NAME_[LATE_]USER_FILE_…`, or `NAME_[LATE_]USER_text.html` (`link.html` for a link).
+/// Parses a Canvas name of the form `NAME_[LATE_]USER_FILE_…`, or `NAME_[LATE_]USER_text.html`
+/// (`link.html` for a link).
 fn parse_canvas(part: &str) -> Option<Author> {
     let is_number = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
     let words: Vec<_> = part.split('_').filter(|word| !word.eq_ignore_ascii_case("late")).collect();
@@ -100,7 +104,9 @@ fn parse_canvas(part: &str) -> Option<Author> {
     is_canvas.then(|| Author { id: words[1].to_owned(), ..Author::named(words[0]) })
 }
 
-/// Returns CSV with a row for each file: its student, and its text or the reason it is unreadable. The result is text because the class page shows it to the teacher, who can correct a name or a code before another program checks it.
+/// Returns CSV with a row for each file: its student, and its text or the reason it is unreadable.
+/// The result is text because the class page shows it to the teacher, who can correct a name or a
+/// code before another program checks it.
 ///
 /// # Errors
 /// Returns an error if the CSV exceeds [`TEXT_MAX`] bytes.

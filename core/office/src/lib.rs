@@ -1,6 +1,7 @@
 //! Converts files from course systems and office programs to plain text. All input is untrusted.
 //!
-//! This crate is separate from the importers, so that the web page, the engine and the library do not carry its dependencies. Its own API has no compatibility guarantee.
+//! This crate is separate from the importers, so that the web page, the engine and the library do
+//! not carry its dependencies. Its own API has no compatibility guarantee.
 
 mod archive;
 mod download;
@@ -46,10 +47,12 @@ impl File {
     }
 }
 
-/// Decodes a file in any encoding that Windows saves in. A workbook or an archive of submissions becomes CSV.
+/// Decodes a file in any encoding that Windows saves in. A workbook or an archive of submissions
+/// becomes CSV.
 ///
 /// # Errors
-/// Returns an error if the bytes cannot be converted to text. The message describes what they appear to be.
+/// Returns an error if the bytes cannot be converted to text. The message describes what they
+/// appear to be.
 pub fn class_text(bytes: &[u8]) -> Result<String> {
     if is_archive(bytes) {
         submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?)

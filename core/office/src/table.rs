@@ -1,4 +1,5 @@
-//! Chooses the sheet of a workbook that holds a table, and converts it to the text that the readers of CSV take.
+//! Chooses the sheet of a workbook that holds a table, and converts it to the text that the readers
+//! of CSV take.
 
 use super::{TEXT_MAX, archive, workbook};
 use anyhow::{Context as _, Result, ensure};
@@ -49,7 +50,8 @@ pub struct WorkbookTable {
     pub is_history: bool,
 }
 
-/// Reads the first sheet among those that look most like `content`. Returns `None` if `bytes` are no xlsx workbook.
+/// Reads the first sheet among those that look most like `content`. Returns `None` if `bytes` are
+/// no xlsx workbook.
 ///
 /// # Errors
 /// Returns an error if the workbook is damaged, empty or too large.
@@ -75,8 +77,8 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
     }))
 }
 
-/// Returns signs that a sheet holds `content`, the strongest first. Rows are not validated, so that a mistake in a cell is
-/// reported instead of leading to another sheet.
+/// Returns signs that a sheet holds `content`, the strongest first. Rows are not validated, so that
+/// a mistake in a cell is reported instead of leading to another sheet.
 fn likeness(sheet: &workbook::Sheet, content: TableContent) -> [bool; 3] {
     let csv = sheet.csv.trim_start();
     let has_numbers = first_rows(csv).any(|row| row.iter().any(|cell| cell.parse::<f64>().is_ok()));
@@ -112,7 +114,8 @@ fn first_rows(csv: &str) -> impl Iterator<Item = Vec<String>> {
     rows(csv).filter(|row| row.iter().any(|cell| !cell.is_empty())).take(HEADER_ROWS)
 }
 
-/// Returns the cells of each row, each on one line. The crate `csv` would skip the empty rows, which line numbers count.
+/// Returns the cells of each row, each on one line. The crate `csv` would skip the empty rows,
+/// which line numbers count.
 fn rows(csv: &str) -> impl Iterator<Item = Vec<String>> {
     let unquote = |cell: &str| {
         let inner = cell.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(cell);

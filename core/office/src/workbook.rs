@@ -6,7 +6,8 @@ use calamine::{Data, ExcelDateTime, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 
 const MILLIS_PER_DAY: f64 = 86_400_000.0;
-/// The start of the line above a sheet. The reader of classes, in the crate `playground`, splits the text at these lines.
+/// The start of the line above a sheet. The reader of classes, in the crate `playground`, splits
+/// the text at these lines.
 const SHEET_MARKER: &str = "# Sheet: ";
 
 /// A visible sheet of a workbook.
@@ -17,7 +18,8 @@ pub struct Sheet {
     pub csv: String,
 }
 
-/// Returns the visible sheets one below the other. If several have cells, each is below a line with its name.
+/// Returns the visible sheets one below the other. If several have cells, each is below a line with
+/// its name.
 pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
     let mut sheets = read_sheets(bytes)?;
     sheets.retain(|sheet| !sheet.csv.trim().is_empty());
@@ -30,7 +32,8 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
     Ok(sheets.into_iter().map(with_name).collect())
 }
 
-/// Returns the visible sheets in the order of their tabs. Together they have at most [`TEXT_MAX`] bytes of text.
+/// Returns the visible sheets in the order of their tabs. Together they have at most [`TEXT_MAX`]
+/// bytes of text.
 pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
     // The xlsx reader has no size limit, so unpack the workbook within a budget first.
     for part in archive::entries("", bytes, &mut UnpackBudget::default())? {
@@ -105,7 +108,8 @@ fn format_duration(days: f64) -> String {
     )
 }
 
-/// Formats a date as `2027-01-31 09:05:00`. Midnight keeps its time, so that all cells of a column have one form.
+/// Formats a date as `2027-01-31 09:05:00`. Midnight keeps its time, so that all cells of a column
+/// have one form.
 fn format_date(time: &ExcelDateTime) -> String {
     let (year, month, day, hour, minute, second, millis) = time.to_ymd_hms_milli();
     format!(

@@ -1,4 +1,6 @@
-//! Grades a class: finds the completion codes in a pasted text, and gives each a student and a verdict. A completion code records a student's inputs for an exercise, so that they can be replayed.
+//! Grades a class: finds the completion codes in a pasted text, and gives each a student and a
+//! verdict. A completion code records a student's inputs for an exercise, so that they can be
+//! replayed.
 //!
 //! | Module | Job |
 //! | --- | --- |
@@ -7,7 +9,8 @@
 //! | `student`, `id`, `matching`, `roster` | decide who is who, and whose a code is |
 //! | `notes`, `report` | report the guesses, and write tables and CSV |
 //!
-//! This file replays the codes. Identical codes without a student ID are flagged but still count, because a small exercise has few solutions.
+//! This file replays the codes. Identical codes without a student ID are flagged but still count,
+//! because a small exercise has few solutions.
 
 mod export;
 mod headings;
@@ -116,7 +119,8 @@ impl CodeVerdict {
 }
 
 impl Class {
-    /// Checks the completion codes in `text` against the built-in exercises and the teacher's `custom_exercises`.
+    /// Checks the completion codes in `text` against the built-in exercises and the teacher's
+    /// `custom_exercises`.
     ///
     /// # Errors
     /// Returns an error if the text is too long or contains no code.
@@ -154,7 +158,8 @@ impl Class {
         let mut seen = BTreeSet::new();
         let mut verdicts = BTreeMap::new();
         for FoundCode { line, student, code, is_unreadable } in found {
-            // Skip repeated codes, such as those quoted in a reply, and empty attempts of students who have another.
+            // Skip repeated codes, such as those quoted in a reply, and empty attempts of students
+            // who have another.
             if code.is_empty() && !is_unreadable && submitters.contains(&student)
                 || !seen.insert((student, code.clone()))
             {
@@ -300,7 +305,8 @@ fn is_puzzle_code(code: &str) -> bool {
     name_in(code).and_then(puzzle::solutions).is_some()
 }
 
-/// Returns a group number for each text that occurs more than once. Groups are numbered from 1, in order of first repetition. An empty text is in no group.
+/// Returns a group number for each text that occurs more than once. Groups are numbered from 1, in
+/// order of first repetition. An empty text is in no group.
 #[doc(hidden)]
 pub fn identical_groups(texts: &[&str]) -> Vec<Option<usize>> {
     let mut seen = BTreeSet::new();

@@ -1,6 +1,10 @@
-//! Homework: from one table of jobs, a sheet with other numbers of the same difficulty for each student, and its answers.
+//! Homework: from one table of jobs, a sheet with other numbers of the same difficulty for each
+//! student, and its answers.
 //!
-//! `difficulty.rs` defines "the same difficulty", `walk.rs` searches for such numbers, and `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The same table, policies, rules and seed give the same sheets in every version, and more students only add sheets, because a teacher may print the answers weeks after the sheets.
+//! `difficulty.rs` defines "the same difficulty", `walk.rs` searches for such numbers, and
+//! `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
+//! same table, policies, rules and seed give the same sheets in every version, and more students
+//! only add sheets, because a teacher may print the answers weeks after the sheets.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_playground::homework; }
@@ -47,9 +51,11 @@ const NAME_MAX: usize = 80;
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct HomeworkOptions {
-    /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A burst such as `3 (2) 2` has I/O.
+    /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A
+    /// burst such as `3 (2) 2` has I/O.
     pub table: String,
-    /// The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive, edf and mlfq.
+    /// The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority,
+    /// priority-preemptive, edf and mlfq.
     pub policies: Vec<String>,
     /// The quantum of round robin.
     pub quantum: f64,
@@ -124,13 +130,15 @@ struct Sheet {
 }
 
 impl Homework {
-    /// Returns English notes on the guesses and omissions made when reading the table. The answers are based on that interpretation.
+    /// Returns English notes on the guesses and omissions made when reading the table. The answers
+    /// are based on that interpretation.
     #[doc(hidden)]
     pub fn notes(&self) -> &[String] {
         &self.notes
     }
 
-    /// Returns which of the options `next_burst`, `preempted_to_back` and `levels` of [`HomeworkOptions`] were changed although no chosen policy uses them.
+    /// Returns which of the options `next_burst`, `preempted_to_back` and `levels` of
+    /// [`HomeworkOptions`] were changed although no chosen policy uses them.
     #[doc(hidden)]
     pub fn unused_options(&self) -> Vec<&'static str> {
         let current = &self.settings;
@@ -161,7 +169,8 @@ impl Homework {
     /// Generates the sheets.
     ///
     /// # Errors
-    /// Returns an error if the options are invalid or the table has too few variants. The message is in `options.lang`.
+    /// Returns an error if the options are invalid or the table has too few variants. The message
+    /// is in `options.lang`.
     pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
         let HomeworkOptions { lang, seed, .. } = *options;
         let text = if options.table.len() <= TABLE_MAX { options.table.as_str() } else { "" };
@@ -189,7 +198,8 @@ impl Homework {
                     format!("只找到 {found} 份难度相同的题目，请增加一个作业，或改用较大的数"),
                 )
             })?;
-            // A header line in the student list still uses up a variant and a number, so that answers match the sheets that an earlier version printed.
+            // A header line in the student list still uses up a variant and a number, so that
+            // answers match the sheets that an earlier version printed.
             sheets.extend((found > 0 || !has_header).then_some(Sheet {
                 number: found + 1,
                 student,
@@ -284,7 +294,8 @@ fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
 }
 
 impl HomeworkOptions {
-    /// Returns the chosen methods in the order of `Method::ALL`, so that the order of `policies` does not change the sheets.
+    /// Returns the chosen methods in the order of `Method::ALL`, so that the order of `policies`
+    /// does not change the sheets.
     fn methods(&self, jobs: &[Job]) -> Result<Vec<Method>, String> {
         if let Some(unknown) = self.policies.iter().find(|key| Method::from_key(key).is_none()) {
             let unknown = short(unknown);
@@ -361,7 +372,8 @@ impl HomeworkOptions {
     }
 }
 
-/// Reads the job table. A row that the interactive page would skip is an error here, since nobody would notice before printing.
+/// Reads the job table. A row that the interactive page would skip is an error here, since nobody
+/// would notice before printing.
 fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
     let (reading, io) = table::read_with_io(rows);
     let unread = (0..rows.len()).find(|row| reading.jobs.iter().all(|(index, _)| index != row));

@@ -1,8 +1,13 @@
-//! Textbook scheduling exercises on one processor: the schedule under each discipline, and each job's waiting time.
+//! Textbook scheduling exercises on one processor: the schedule under each discipline, and each
+//! job's waiting time.
 //!
-//! A job has an arrival and a burst; some disciplines also need a priority or a deadline. The numbers have no unit, and 1 is simulated as one second. A [`Plan`] converts to a scenario and back, so that a share link can carry the jobs. The ordinary simulator runs that scenario; this module has no scheduler of its own.
+//! A job has an arrival and a burst; some disciplines also need a priority or a deadline. The
+//! numbers have no unit, and 1 is simulated as one second. A [`Plan`] converts to a scenario and
+//! back, so that a share link can carry the jobs. The ordinary simulator runs that scenario; this
+//! module has no scheduler of its own.
 //!
-//! A `Plan` cannot hold I/O bursts, context switches or feedback queues; `JobSet` in `set.rs` adds those. Multiple processors are supported only by full scenarios.
+//! A `Plan` cannot hold I/O bursts, context switches or feedback queues; `JobSet` in `set.rs` adds
+//! those. Multiple processors are supported only by full scenarios.
 
 pub mod table;
 mod method;
@@ -22,7 +27,8 @@ use switchyard_scenario::{Problem, Scenario, TaskSpec};
 /// The maximum number of jobs in a plan.
 pub const JOBS_MAX: usize = 200;
 
-/// The maximum number of simulation steps for one schedule, which the web page recomputes on every keystroke.
+/// The maximum number of simulation steps for one schedule, which the web page recomputes on every
+/// keystroke.
 pub const STEPS_MAX: u64 = 50_000;
 
 /// The maximum length of a job's name, in characters.
@@ -71,7 +77,8 @@ pub enum Discipline {
 pub struct Rules {
     /// The time slice of round robin.
     pub quantum: Duration,
-    /// Whether, in round robin, a job that arrives just as a quantum ends queues before the preempted job.
+    /// Whether, in round robin, a job that arrives just as a quantum ends queues before the
+    /// preempted job.
     pub arrival_first: bool,
     /// Whether the larger priority number goes first.
     pub larger_first: bool,
@@ -152,7 +159,8 @@ impl Discipline {
         }
     }
 
-    /// Returns whether the discipline applies to `jobs`. Some need at least one priority or deadline.
+    /// Returns whether the discipline applies to `jobs`. Some need at least one priority or
+    /// deadline.
     pub fn suits(self, jobs: &[Job]) -> bool {
         match self {
             Self::Priority | Self::PreemptivePriority => {
@@ -187,7 +195,8 @@ impl Plan {
         self.job_set().config(Method::Basic(self.discipline)).scenario
     }
 
-    /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only the rules that its discipline uses, so the others come from `rules`.
+    /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only
+    /// the rules that its discipline uses, so the others come from `rules`.
     pub fn from_scenario(scenario: &Scenario, rules: Rules) -> Option<Self> {
         let (set, Method::Basic(discipline)) =
             JobSet::from_config(&scenario.clone().into(), rules.into())?
@@ -203,7 +212,8 @@ impl Plan {
         Self::from_scenario(scenario, rules)
     }
 
-    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
+    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as
+    /// with a tiny quantum.
     ///
     /// # Errors
     /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.

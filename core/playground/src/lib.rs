@@ -1,6 +1,9 @@
-//! The part of the library that the web page is built on (job tables, the choice of picture, optimal schedules), and tools for teachers (homework sheets and grading).
+//! The part of the library that the web page is built on (job tables, the choice of picture,
+//! optimal schedules), and tools for teachers (homework sheets and grading).
 //!
-//! This crate must not depend on `solve` or `lab`, so that building the page does not wait for them. Programs use it through the `switchyard` crate, which documents the overall structure; on its own it promises no compatibility.
+//! This crate must not depend on `solve` or `lab`, so that building the page does not wait for
+//! them. Programs use it through the `switchyard` crate, which documents the overall structure; on
+//! its own it promises no compatibility.
 
 pub use switchyard_algorithms::{kube, optimize};
 #[doc(hidden)]

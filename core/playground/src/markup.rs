@@ -1,7 +1,7 @@
 //! Documents as trees of elements, in English or Chinese.
 //!
-//! The command line writes a tree as HTML, and a page builds its elements from the same tree. Tags and classes are
-//! constants of the program, so a student's name can only ever be text.
+//! The command line writes a tree as HTML, and a page builds its elements from the same tree. Tags
+//! and classes are constants of the program, so a student's name can only ever be text.
 
 use serde::Serialize;
 use std::fmt;

@@ -1,8 +1,10 @@
-//! The schedule with the least mean wait on 1 machine, for jobs with release times and without preemption.
+//! The schedule with the least mean wait on 1 machine, for jobs with release times and without
+//! preemption.
 //!
-//! The problem, 1 | rⱼ | ΣCⱼ, is NP-hard (Lenstra, Rinnooy Kan and Brucker, 1977), so this is dynamic programming over subsets.
-//! The best order of a subset depends on what follows it: one order ends earlier, another has waited less. Each subset
-//! therefore keeps its Pareto front of both. Unlike any queue discipline, the result knows the future and may idle.
+//! The problem, 1 | rⱼ | ΣCⱼ, is NP-hard (Lenstra, Rinnooy Kan and Brucker, 1977), so this is
+//! dynamic programming over subsets. The best order of a subset depends on what follows it: one
+//! order ends earlier, another has waited less. Each subset therefore keeps its Pareto front of
+//! both. Unlike any queue discipline, the result knows the future and may idle.
 
 use switchyard_base::clock::{Duration, Time};
 
@@ -27,7 +29,8 @@ struct Partial {
     order: u64,
 }
 
-/// Returns each job's start time in a schedule that minimises the total wait, or `None` for more than [`JOBS_MAX`] jobs.
+/// Returns each job's start time in a schedule that minimises the total wait, or `None` for more
+/// than [`JOBS_MAX`] jobs.
 pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     if jobs.len() > JOBS_MAX {
         return None;
@@ -79,7 +82,8 @@ mod tests {
             .collect()
     }
 
-    /// Returns the minimum total wait by trying all orders, on a machine that is free from `free_at`.
+    /// Returns the minimum total wait by trying all orders, on a machine that is free from
+    /// `free_at`.
     fn brute_force_wait(jobs: &[Job], free_at: Time) -> u64 {
         let wait_if_first = |index: usize| {
             let mut rest = jobs.to_vec();

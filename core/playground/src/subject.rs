@@ -1,4 +1,5 @@
-//! Chooses the kind of picture that visualises a scenario. The choice is derived from the scenario's content, so every file has one.
+//! Chooses the kind of picture that visualises a scenario. The choice is derived from the
+//! scenario's content, so every file has one.
 
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{Binding, Input, Scenario};

@@ -1,6 +1,9 @@
-//! Admission control: rate limits and load shedding, by which a server rejects some requests so that it can serve the rest.
+//! Admission control: rate limits and load shedding, by which a server rejects some requests so
+//! that it can serve the rest.
 //!
-//! A rule is consulted when an attempt reaches the gateway, and again when a worker dequeues it. Each layer of a service chain has its own rules, shared by all its clients. A rejection costs no work and is answered at once.
+//! A rule is consulted when an attempt reaches the gateway, and again when a worker dequeues it.
+//! Each layer of a service chain has its own rules, shared by all its clients. A rejection costs no
+//! work and is answered at once.
 
 mod queue_length;
 #[doc(hidden)]
@@ -59,7 +62,8 @@ pub trait Admitter: DynClone + Send {
         false
     }
 
-    /// Returns the rule's state as `[current, maximum]`, if it has one: tokens, delayed attempts, or its view of the queue length.
+    /// Returns the rule's state as `[current, maximum]`, if it has one: tokens, delayed attempts,
+    /// or its view of the queue length.
     #[doc(hidden)]
     fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
         None
@@ -93,7 +97,8 @@ fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
     if refused { Err(reason) } else { Ok(0.0) }
 }
 
-/// Returns `+` (admitted) or `-` (rejected) for each arrival, given as (time in ms, queue length, priority). Every random draw is 0.5.
+/// Returns `+` (admitted) or `-` (rejected) for each arrival, given as (time in ms, queue length,
+/// priority). Every random draw is 0.5.
 #[cfg(test)]
 fn admission_pattern(policy: &str, arrivals: &[(u64, u32, i32)]) -> String {
     let mut rule = crate::testing::build_policy::<Admit>(policy);

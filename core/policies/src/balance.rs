@@ -1,6 +1,9 @@
 //! Load balancers, which choose the node for each task.
 //!
-//! Under early binding the balancer chooses among all healthy nodes as soon as a task is recorded. Under late binding it chooses among the nodes with free capacity when a task leaves the central queue. Either way it sees only the dispatcher's view of the nodes ([`NodeState`]) and a stream of random numbers.
+//! Under early binding the balancer chooses among all healthy nodes as soon as a task is recorded.
+//! Under late binding it chooses among the nodes with free capacity when a task leaves the central
+//! queue. Either way it sees only the dispatcher's view of the nodes ([`NodeState`]) and a stream
+//! of random numbers.
 
 mod round_robin;
 mod random;
@@ -68,7 +71,8 @@ pub struct NodeState {
     pub removed: bool,
     /// Whether the node is in service and believed to be up.
     pub up: bool,
-    /// Whether the node can be chosen now: it is in service, is believed to be up, and has free capacity.
+    /// Whether the node can be chosen now: it is in service, is believed to be up, and has free
+    /// capacity.
     pub eligible: bool,
     /// Relative share of the work that the node should get; at least 1.
     pub weight: u32,
@@ -157,7 +161,8 @@ pub struct Context<'a> {
     pub rng: &'a mut Rng,
     /// Mean latency between two regions; nearest means smallest.
     pub distance: &'a dyn Fn(RegionId, RegionId) -> Duration,
-    /// Great-circle distance between two regions in kilometres; `None` if the scenario lacks their coordinates.
+    /// Great-circle distance between two regions in kilometres; `None` if the scenario lacks their
+    /// coordinates.
     pub kilometres: &'a dyn Fn(RegionId, RegionId) -> Option<f64>,
     /// The list that collects the candidates considered; `None` if no explanation is wanted.
     pub why: Option<&'a mut Vec<Candidate>>,
@@ -172,7 +177,8 @@ impl Context<'_> {
         }
     }
 
-    /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is better than `bound`, and `proved` is whether the plan is known to be optimal.
+    /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is
+    /// better than `bound`, and `proved` is whether the plan is known to be optimal.
     pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
         if let Some(candidates) = &mut self.why {
             let verdict = if proved { Verdict::Proved } else { Verdict::Unproved };
@@ -187,7 +193,8 @@ pub trait Balancer: Send {
     /// Chooses one of the eligible nodes. Returns `None` only if no node is eligible.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId>;
 
-    /// Chooses like [`Balancer::pick`], given that only the nodes in `changed` differ from the previous call. A balancer may use that to maintain an index.
+    /// Chooses like [`Balancer::pick`], given that only the nodes in `changed` differ from the
+    /// previous call. A balancer may use that to maintain an index.
     fn pick_after(
         &mut self,
         cx: &mut Context,
@@ -198,7 +205,8 @@ pub trait Balancer: Send {
         self.pick(cx, request, nodes)
     }
 
-    /// Notifies the balancer that `task` left `node`. `response` is the time from assignment to completion, or `None` if the task was taken off the node unfinished.
+    /// Notifies the balancer that `task` left `node`. `response` is the time from assignment to
+    /// completion, or `None` if the task was taken off the node unfinished.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
 
     /// Passes the queue's full record of the next task to a scripted balancer.

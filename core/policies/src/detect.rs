@@ -1,7 +1,8 @@
 //! Failure detectors: how the control plane comes to believe that a worker is down.
 //!
-//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a [`Membership`] protocol the workers
-//! watch each other, and the control plane is member [`OBSERVER`], whose table decides. Consensus protocols keep their own timers.
+//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a
+//! [`Membership`] protocol the workers watch each other, and the control plane is member
+//! [`OBSERVER`], whose table decides. Consensus protocols keep their own timers.
 
 mod fixed_timeout;
 #[doc(hidden)]
@@ -38,10 +39,12 @@ pub enum Method {
 
 /// A failure detector for one node, based on its heartbeats.
 pub trait Monitor: DynClone + Send {
-    /// Handles a heartbeat that was sent at `sent` on the sender's clock. Returns `false` if it is ignored.
+    /// Handles a heartbeat that was sent at `sent` on the sender's clock. Returns `false` if it is
+    /// ignored.
     fn on_heartbeat(&mut self, sent: Time, now: Time) -> bool;
 
-    /// Returns the time in microseconds from which the node is suspected, unless a heartbeat arrives.
+    /// Returns the time in microseconds from which the node is suspected, unless a heartbeat
+    /// arrives.
     fn deadline(&self) -> f64;
 
     /// Returns the level of suspicion that the node is down, which reaches 1 at the deadline.
@@ -105,7 +108,8 @@ impl Context<'_> {
     }
 }
 
-/// A membership protocol, holding the state of all members. A step changes only the state of `cx.me`. The periods of all members are synchronised.
+/// A membership protocol, holding the state of all members. A step changes only the state of
+/// `cx.me`. The periods of all members are synchronised.
 pub trait Membership: DynClone + Send {
     /// Handles the start of a protocol period.
     fn on_period(&mut self, cx: &mut Context);
@@ -116,10 +120,12 @@ pub trait Membership: DynClone + Send {
     /// Handles a message from the member `from`.
     fn on_message(&mut self, cx: &mut Context, from: usize, message: &Message);
 
-    /// Returns the observer's level of suspicion that `member` is down. At 1 or above it declares the member down.
+    /// Returns the observer's level of suspicion that `member` is down. At 1 or above it declares
+    /// the member down.
     fn suspicion(&self, member: usize, now: Time) -> f64;
 
-    /// Returns the mean number of periods until two live members that have declared each other down exchange a message.
+    /// Returns the mean number of periods until two live members that have declared each other down
+    /// exchange a message.
     fn periods_to_rejoin(&self) -> u64 {
         1
     }
@@ -142,7 +148,8 @@ pub struct Opinion {
 }
 
 impl Opinion {
-    /// Returns the latest status changes, oldest first. Before them the member was considered alive.
+    /// Returns the latest status changes, oldest first. Before them the member was considered
+    /// alive.
     pub fn changes(&self) -> &[(Time, Status)] {
         &self.changes
     }
@@ -163,7 +170,8 @@ impl Opinion {
     }
 }
 
-/// The latest status changes seen by one member. They are for display only, and no decision reads them.
+/// The latest status changes seen by one member. They are for display only, and no decision reads
+/// them.
 #[derive(Clone, Default)]
 struct StatusLog(std::collections::VecDeque<(usize, Time, Status)>);
 

@@ -1,7 +1,9 @@
-//! Client-side guards, which are consulted before an attempt is sent: retry budgets, circuit breakers and concurrency limits.
+//! Client-side guards, which are consulted before an attempt is sent: retry budgets, circuit
+//! breakers and concurrency limits.
 //!
-//! Each client has guards of its own, shared by all of its requests. An attempt is sent when every guard permits it; only then
-//! is it charged to any of them. A refusal is no failure of the server: no guard records it, and it is not retried.
+//! Each client has guards of its own, shared by all of its requests. An attempt is sent when every
+//! guard permits it; only then is it charged to any of them. A refusal is no failure of the server:
+//! no guard records it, and it is not retried.
 
 pub(crate) mod finagle_budget;
 #[doc(hidden)]
@@ -95,7 +97,8 @@ pub trait Gate: DynClone + Send {
     /// Records that an attempt was answered, failed or timed out.
     fn on_ended(&mut self, _ended: &Ended) {}
 
-    /// Records that the attempt sent at `sent` was withdrawn, which is no evidence about the server's health.
+    /// Records that the attempt sent at `sent` was withdrawn, which is no evidence about the
+    /// server's health.
     fn on_withdrawn(&mut self, _sent: Time) {}
 
     /// Returns the circuit state, if the guard is a circuit breaker.
@@ -143,12 +146,14 @@ impl Family for Guard {
     ];
 }
 
-/// Rounds down with a small tolerance, because products such as 0.29 × 100 fall just below the exact integer.
+/// Rounds down with a small tolerance, because products such as 0.29 × 100 fall just below the
+/// exact integer.
 fn floor(value: f64) -> u32 {
     (value + 1e-9) as u32
 }
 
-/// Makes one call per second, where `o` succeeds, `f` fails and `r` is a failing retry. Returns `calls` with the refused ones replaced by `-`.
+/// Makes one call per second, where `o` succeeds, `f` fails and `r` is a failing retry. Returns
+/// `calls` with the refused ones replaced by `-`.
 #[cfg(test)]
 fn permit_pattern(policy: &str, calls: &str) -> String {
     let mut gate = crate::testing::build_policy::<Guard>(policy);

@@ -1,7 +1,10 @@
-//! Self-healing: automatic remedies for a worker that is down, slow or about to fail, a task that kills workers, or a
-//! new policy that is worse than the old one.
+//! Self-healing: automatic remedies for a worker that is down, slow or about to fail, a task that
+//! kills workers, or a new policy that is worse than the old one.
 //!
-//! A rule receives [`Signal`]s and responds with [`Remedy`]s. Each rule has a budget, and reports when the budget prevents a remedy. The tasks of a lost worker are requeued without any rule; `quarantine` limits that requeueing. The rules run outside the control plane and keep their state when the leader changes.
+//! A rule receives [`Signal`]s and responds with [`Remedy`]s. Each rule has a budget, and reports
+//! when the budget prevents a remedy. The tasks of a lost worker are requeued without any rule;
+//! `quarantine` limits that requeueing. The rules run outside the control plane and keep their
+//! state when the leader changes.
 
 mod restart;
 mod replace;
@@ -33,7 +36,8 @@ pub enum Signal {
     Up(NodeId),
     /// A worker is predicted to fail.
     Warned(NodeId),
-    /// A worker answered, or its client timed out. `canary` is whether the balancer on trial chose the worker.
+    /// A worker answered, or its client timed out. `canary` is whether the balancer on trial chose
+    /// the worker.
     Answer { node: NodeId, ok: bool, took: Duration, canary: bool },
     /// A worker was lost while it ran this task, for the `times`-th time.
     Lost { task: TaskId, times: u32 },
@@ -65,7 +69,8 @@ pub enum Remedy {
     Uncordon { node: NodeId },
     /// Lets a new balancer place this share of the tasks.
     Trial { percent: u32 },
-    /// Adopts the balancer on trial. The fields are the mean response times of the new and the old balancer.
+    /// Adopts the balancer on trial. The fields are the mean response times of the new and the old
+    /// balancer.
     Promote { canary: Duration, baseline: Duration },
     /// Ends the trial and keeps the old balancer.
     RollBack { canary: Duration, baseline: Duration },
@@ -117,7 +122,8 @@ impl Family for Heal {
     ];
 }
 
-/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come before a [`Signal::Due`] at the same instant.
+/// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come
+/// before a [`Signal::Due`] at the same instant.
 #[doc(hidden)]
 pub fn replay(
     rule: &mut dyn Healer,
@@ -139,7 +145,8 @@ pub fn replay(
     }
 }
 
-/// Returns the second and name of each remedy within 100 seconds. There are five workers, and worker i has 3 × i tasks.
+/// Returns the second and name of each remedy within 100 seconds. There are five workers, and
+/// worker i has 3 × i tasks.
 #[cfg(test)]
 fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> =

@@ -1,6 +1,8 @@
 //! The policy families. Each has a trait, a table, and one module per policy.
 //!
-//! The crate must not depend on traces, scenarios or the simulated world. Programs use it through the crate `switchyard`, which has an overview of all crates; on its own it promises no compatibility.
+//! The crate must not depend on traces, scenarios or the simulated world. Programs use it through
+//! the crate `switchyard`, which has an overview of all crates; on its own it promises no
+//! compatibility.
 
 pub mod retry;
 pub mod guard;

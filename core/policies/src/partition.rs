@@ -8,7 +8,10 @@
 //! | `modulo` | is the shard's hash modulo n | n/(n+1) | |
 //! | `ranges` | owns the run of shards around it | half of the widest range | Chang et al., *Bigtable* (2006) |
 //!
-//! Further replicas go to the next distinct nodes in the partitioner's order, within the zones that have the fewest replicas so far. When a node leaves `jump` or `modulo`, the last bucket takes its number; when one leaves `ranges`, the neighbour with the smaller range takes over its range. Weights and splitting by load are not modelled.
+//! Further replicas go to the next distinct nodes in the partitioner's order, within the zones that
+//! have the fewest replicas so far. When a node leaves `jump` or `modulo`, the last bucket takes
+//! its number; when one leaves `ranges`, the neighbour with the smaller range takes over its range.
+//! Weights and splitting by load are not modelled.
 
 pub mod moved;
 
@@ -19,7 +22,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::ids::NodeId;
 use xxhash_rust::xxh64::xxh64;
 
-/// Number of rehashes that `jump` tries for a further replica before it falls back to the next buckets.
+/// Number of rehashes that `jump` tries for a further replica before it falls back to the next
+/// buckets.
 const TRIES: u64 = 32;
 
 /// Partitioner: the algorithm that assigns shards to nodes.
@@ -36,7 +40,8 @@ pub enum Partitioner {
     Jump,
     /// The shard's hash modulo the number of nodes.
     Modulo,
-    /// Range partitioning: each node holds consecutive shards, and a new node takes half of the largest range.
+    /// Range partitioning: each node holds consecutive shards, and a new node takes half of the
+    /// largest range.
     Ranges,
 }
 
@@ -57,7 +62,8 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// Creates a layout of `shards` shards over `members`, which get equal ranges or `points` ring points each.
+    /// Creates a layout of `shards` shards over `members`, which get equal ranges or `points` ring
+    /// points each.
     pub fn new(
         partitioner: Partitioner,
         [shards, points]: [u32; 2],
@@ -85,7 +91,8 @@ impl Layout {
         &self.members
     }
 
-    /// Returns the ring's points clockwise, as fractions of the circle. Other partitioners have no points.
+    /// Returns the ring's points clockwise, as fractions of the circle. Other partitioners have no
+    /// points.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
         self.ring.points().iter().map(|point| (turn_fraction(point.at), point.node))
     }
@@ -136,7 +143,8 @@ impl Layout {
         self.make_ring();
     }
 
-    /// Returns the nodes that hold `shard`: `replicas` distinct ones, or all members if there are fewer.
+    /// Returns the nodes that hold `shard`: `replicas` distinct ones, or all members if there are
+    /// fewer.
     pub fn holders(&self, shard: u32, replicas: usize) -> Vec<NodeId> {
         let count = self.members.len();
         let hash = self.hash(0, shard);
@@ -186,7 +194,8 @@ impl Layout {
         self.starts.get(index + 1).unwrap_or(&self.shards) - self.starts[index]
     }
 
-    /// Hashes a shard or point `number`. `owner` is 0 for a shard alone, and otherwise a node's ID plus 1.
+    /// Hashes a shard or point `number`. `owner` is 0 for a shard alone, and otherwise a node's ID
+    /// plus 1.
     fn hash(&self, owner: u32, number: u32) -> u64 {
         xxh64(&(u64::from(owner) << 32 | u64::from(number)).to_le_bytes(), self.seed)
     }

@@ -1,6 +1,9 @@
 //! Placement rules, which assign waiting tasks to nodes with enough free capacity.
 //!
-//! A balancer only chooses the node for one task. A placement rule sees every free resource of the nodes, and may consider many waiting tasks together, in queue order. It replaces the balancer, but only when tasks wait in the central queue (late binding). The first rule in the table leaves the choice to the balancer.
+//! A balancer only chooses the node for one task. A placement rule sees every free resource of the
+//! nodes, and may consider many waiting tasks together, in queue order. It replaces the balancer,
+//! but only when tasks wait in the central queue (late binding). The first rule in the table leaves
+//! the choice to the balancer.
 
 mod balancer;
 mod first_fit;
@@ -78,7 +81,9 @@ pub trait Placer: Send {
     /// Receives the dependency graph, if tasks have one. It is called once, before any placement.
     fn prepare(&mut self, _graph_info: &TaskGraphInfo) {}
 
-    /// Returns the next task to dispatch and its node, or `None` if no waiting task can or should start now. `waiting` holds at most [`Placer::window`] tasks, in queue order. It is called repeatedly until nothing more is dispatched.
+    /// Returns the next task to dispatch and its node, or `None` if no waiting task can or should
+    /// start now. `waiting` holds at most [`Placer::window`] tasks, in queue order. It is called
+    /// repeatedly until nothing more is dispatched.
     fn place(
         &mut self,
         cx: &mut Context,
@@ -86,7 +91,8 @@ pub trait Placer: Send {
         nodes: &[NodeState],
     ) -> Option<Placement>;
 
-    /// Returns the scoring profile if the rule follows kube-scheduler, so that its decisions can be explained in full.
+    /// Returns the scoring profile if the rule follows kube-scheduler, so that its decisions can be
+    /// explained in full.
     fn profile(&self) -> Option<Profile> {
         None
     }

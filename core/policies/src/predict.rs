@@ -1,6 +1,10 @@
 //! Predictors: estimates of a task's work before it has run.
 //!
-//! Queue disciplines and balancers that use task lengths see the active predictor's estimate, made when the task is first dispatched. Only the simulation has the true length, and workers discover it by running the task. A predictor sees the attributes that clients declare ([`Features`]) and the actual work of each completed task. A newly elected leader starts learning from scratch, because predictor state is not part of the replicated ledger.
+//! Queue disciplines and balancers that use task lengths see the active predictor's estimate, made
+//! when the task is first dispatched. Only the simulation has the true length, and workers discover
+//! it by running the task. A predictor sees the attributes that clients declare ([`Features`]) and
+//! the actual work of each completed task. A newly elected leader starts learning from scratch,
+//! because predictor state is not part of the replicated ledger.
 
 mod exact;
 mod estimate;

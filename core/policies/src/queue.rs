@@ -1,8 +1,14 @@
-//! Queue disciplines, which decide which waiting task runs next and whether it preempts a running one.
+//! Queue disciplines, which decide which waiting task runs next and whether it preempts a running
+//! one.
 //!
-//! A discipline sees only [`Item`]s and times, not the rest of the simulation. Its order is defined by one number, [`QueueDiscipline::key`]: the smallest runs first, and ties go to the earlier arrival, then to the lower ID. The same number explains decisions and controls preemption. A waiting task preempts a running one only if its key is strictly smaller, so a tie never causes a context switch. The lottery has no order; its key reflects a task's tickets.
+//! A discipline sees only [`Item`]s and times, not the rest of the simulation. Its order is defined
+//! by one number, [`QueueDiscipline::key`]: the smallest runs first, and ties go to the earlier
+//! arrival, then to the lower ID. The same number explains decisions and controls preemption. A
+//! waiting task preempts a running one only if its key is strictly smaller, so a tie never causes a
+//! context switch. The lottery has no order; its key reflects a task's tickets.
 //!
-//! `growth.rs` measures the cost of a decision with long queues; the reference manual has the table.
+//! `growth.rs` measures the cost of a decision with long queues; the reference manual has the
+//! table.
 
 mod cfs;
 mod fcfs;
@@ -87,7 +93,9 @@ pub struct Item {
     pub demand: Resources,
     /// The attempt number under which the task was dispatched. Disciplines pass it on unchanged.
     pub attempt: u32,
-    /// The discipline's private state for this task. `dequeue` writes it, and the simulation preserves it while the task runs and passes it back with the task. It is 0 for a new arrival and after a change of discipline.
+    /// The discipline's private state for this task. `dequeue` writes it, and the simulation
+    /// preserves it while the task runs and passes it back with the task. It is 0 for a new arrival
+    /// and after a change of discipline.
     pub mark: i64,
     /// The unused part of the task's time slice if it stopped early; otherwise zero.
     pub unspent: Duration,
@@ -98,7 +106,8 @@ pub struct Item {
 #[repr(Rust, packed(2))] // Packed so that `class` does not make `Item` larger.
 pub struct RemainingWork {
     work: Duration,
-    /// The task's class, for scripts. It is stored here because [`Item`] is released and cannot gain fields.
+    /// The task's class, for scripts. It is stored here because [`Item`] is released and cannot
+    /// gain fields.
     class: ClassId,
 }
 
@@ -163,7 +172,8 @@ pub struct Held {
     pub since: Time,
 }
 
-/// The machines visible to a queue: all of them for the central queue, and one worker for that worker's local queue.
+/// The machines visible to a queue: all of them for the central queue, and one worker for that
+/// worker's local queue.
 #[derive(Clone, Copy, Debug)]
 pub struct Cluster<'a> {
     /// The machines.
@@ -174,7 +184,8 @@ pub struct Cluster<'a> {
 
 /// A queue of tasks with a scheduling order.
 ///
-/// Unless the queue changes in between, `dequeue(now)` returns the task that `peek(now)` returned. A queue that is not empty may return nothing if no task should run yet.
+/// Unless the queue changes in between, `dequeue(now)` returns the task that `peek(now)` returned.
+/// A queue that is not empty may return nothing if no task should run yet.
 pub trait QueueDiscipline: Send {
     /// Adds `item` to the queue.
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason);
@@ -196,7 +207,8 @@ pub trait QueueDiscipline: Send {
         self.len() == 0
     }
 
-    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order, stopping at the first match.
+    /// Returns whether any waiting task satisfies `predicate`. Tasks are visited in any order,
+    /// stopping at the first match.
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool;
 
     /// Calls `visit` on every waiting task, in the order of [`Self::any`].
@@ -212,10 +224,13 @@ pub trait QueueDiscipline: Send {
         top_k::first(count, &|item| self.key(now, item), &|predicate| self.any(predicate))
     }
 
-    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done` are as of `now` and `item.queued` is when it last started running.
+    /// Returns the sort key of `item`; the smallest runs first. A running task is passed as
+    /// `dequeue` returned it, including its `mark`, except that `item.remaining` and `item.done`
+    /// are as of `now` and `item.queued` is when it last started running.
     fn key(&self, now: Time, item: &Item) -> i64;
 
-    /// Records the candidates of the decision for `head`: that task, then the first few others. It is a trait method so that it is compiled with each discipline's own `any` and `key`.
+    /// Records the candidates of the decision for `head`: that task, then the first few others. It
+    /// is a trait method so that it is compiled with each discipline's own `any` and `key`.
     #[doc(hidden)]
     fn explain(&self, now: Time, head: &Item, candidates: &mut Vec<Candidate>) {
         candidates.push(Candidate {
@@ -246,10 +261,12 @@ pub trait QueueDiscipline: Send {
         false
     }
 
-    /// Updates the queue's view of the cluster. If [`Self::watches`] is true, this is called before each `peek` that will be acted on, and counts as a change of the queue.
+    /// Updates the queue's view of the cluster. If [`Self::watches`] is true, this is called before
+    /// each `peek` that will be acted on, and counts as a change of the queue.
     fn watch(&mut self, _now: Time, _cluster: &Cluster) {}
 
-    /// Returns the running tasks that must be preempted before the queue offers another task, as of the last [`Self::watch`].
+    /// Returns the running tasks that must be preempted before the queue offers another task, as of
+    /// the last [`Self::watch`].
     fn reclaimed(&self) -> &[Held] {
         &[]
     }
@@ -257,23 +274,27 @@ pub trait QueueDiscipline: Send {
     /// Marks the queue as a worker's local queue, for which no tasks are reclaimed.
     fn set_local(&mut self) {}
 
-    /// Returns the machine that the task from `peek` must run on, or `None` to leave that to the balancer.
+    /// Returns the machine that the task from `peek` must run on, or `None` to leave that to the
+    /// balancer.
     fn place(&self) -> Option<NodeId> {
         None
     }
 
-    /// Returns the time slice for a task that starts running now, or `None` if it may run for as long as it needs.
+    /// Returns the time slice for a task that starts running now, or `None` if it may run for as
+    /// long as it needs.
     fn slice(&self, _item: &Item) -> Option<Duration> {
         None
     }
 
-    /// Returns the next time slice for a task that continues after its slice because no other task is waiting.
+    /// Returns the next time slice for a task that continues after its slice because no other task
+    /// is waiting.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
         let _ = now;
         self.slice(item)
     }
 
-    /// Returns whether a task whose slice has ended is requeued even if the queue is empty. Otherwise it continues with a new slice.
+    /// Returns whether a task whose slice has ended is requeued even if the queue is empty.
+    /// Otherwise it continues with a new slice.
     fn requeues_alone(&self) -> bool {
         false
     }
@@ -292,16 +313,19 @@ pub trait QueueDiscipline: Send {
         false
     }
 
-    /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when the task has done `end` of its work; `None` means that it is the last burst.
+    /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when
+    /// the task has done `end` of its work; `None` means that it is the last burst.
     #[doc(hidden)]
     fn note_burst(&self, _item: &mut Item, _end: Option<Duration>) {}
 
-    /// Returns the first time after `now` at which the queue reorders itself, as in a priority boost.
+    /// Returns the first time after `now` at which the queue reorders itself, as in a priority
+    /// boost.
     fn next_boost(&self, _now: Time) -> Option<Time> {
         None
     }
 
-    /// Reorders the waiting tasks at the time given by [`Self::next_boost`]. Within that instant, it runs after slices end and before arrivals.
+    /// Reorders the waiting tasks at the time given by [`Self::next_boost`]. Within that instant,
+    /// it runs after slices end and before arrivals.
     fn boost(&mut self) {}
 
     /// Applies the last boost to a task that is running or doing I/O. The task's slice restarts.
@@ -312,7 +336,8 @@ pub trait QueueDiscipline: Send {
         Duration::ZERO
     }
 
-    /// Returns whether a task that arrives exactly when a slice ends is queued before the task whose slice ended.
+    /// Returns whether a task that arrives exactly when a slice ends is queued before the task
+    /// whose slice ended.
     fn arrival_first(&self) -> bool {
         true
     }

@@ -1,6 +1,8 @@
 //! Retry policies: how many attempts a client makes at one request, and when.
 //!
-//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay depends only on the retry's number, the previous delay and a random draw. The client's guards ([`crate::guard`]) decide whether a retry is allowed at all.
+//! `attempts` includes the first attempt, like gRPC's `maxAttempts`. A policy is stateless: a delay
+//! depends only on the retry's number, the previous delay and a random draw. The client's guards
+//! ([`crate::guard`]) decide whether a retry is allowed at all.
 
 mod none;
 mod fixed;
@@ -19,7 +21,8 @@ use switchyard_base::policy::{Entry, Family, KeyedValues, Param, Policy};
 pub struct Schedule {
     /// Maximum number of attempts, including the first.
     pub attempts: u32,
-    /// The hedging delay: after this long without an answer, another attempt is sent while the earlier ones stay in flight.
+    /// The hedging delay: after this long without an answer, another attempt is sent while the
+    /// earlier ones stay in flight.
     pub hedge: Option<Duration>,
     base: f64,
     cap: f64,
@@ -44,13 +47,15 @@ impl Schedule {
     /// A schedule that retries immediately, up to the largest allowed number of attempts.
     pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
 
-    /// Returns the delay before a retry, or `None` if the attempts are used up or the retry would not start within `time_left`.
+    /// Returns the delay before a retry, or `None` if the attempts are used up or the retry would
+    /// not start within `time_left`.
     pub fn delay(&self, turn: Turn, time_left: f64) -> Option<f64> {
         Some((self.rule)(self, turn))
             .filter(|delay| turn.retry < self.attempts && *delay < time_left)
     }
 
-    /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be absent.
+    /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be
+    /// absent.
     fn backoff(values: KeyedValues<'_>, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
         let cap = if values.contains("cap") { values.micros("cap") } else { f64::MAX };
         let factor = if values.contains("factor") { values.real("factor") } else { 1.0 };
@@ -64,7 +69,8 @@ impl Schedule {
         })
     }
 
-    /// Returns the capped exponential delay. Jitter is applied afterwards, because capping after the draw would put all late retries at the same instant.
+    /// Returns the capped exponential delay. Jitter is applied afterwards, because capping after
+    /// the draw would put all late retries at the same instant.
     fn capped_delay(&self, turn: Turn) -> f64 {
         (1..turn.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
     }

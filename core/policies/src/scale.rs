@@ -1,4 +1,5 @@
-//! Rules for scaling a cluster up and down. The horizontal autoscaler's rule is in [`switchyard_algorithms::kube::hpa`].
+//! Rules for scaling a cluster up and down. The horizontal autoscaler's rule is in
+//! [`switchyard_algorithms::kube::hpa`].
 //!
 //! | module | decides |
 //! | --- | --- |

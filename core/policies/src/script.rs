@@ -1,10 +1,12 @@
-//! Scripted policies: a queue discipline, balancer, placement rule, retry policy or autoscaler that its user writes in Rhai.
+//! Scripted policies: a queue discipline, balancer, placement rule, retry policy or autoscaler that
+//! its user writes in Rhai.
 //!
 //! ```yaml
 //! policies: {queue: {script: {source: "fn key(task, now) { task.work }"}}}
 //! ```
 //!
-//! The interpreter is the crate `switchyard-script`, which a program installs once. Without it a script is an error.
+//! The interpreter is the crate `switchyard-script`, which a program installs once. Without it a
+//! script is an error.
 //!
 //! | module | what it is |
 //! | --- | --- |
@@ -47,7 +49,8 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, Measure};
 
-/// Factor that converts a script's numbers to the integer scores of a trace, which are in millionths.
+/// Factor that converts a script's numbers to the integer scores of a trace, which are in
+/// millionths.
 const SCALE: f64 = 1e6;
 
 /// Converts a candidate's score or a queue's key back to the number that the script returned.
@@ -68,7 +71,8 @@ fn score(number: f64) -> i64 {
 /// Compiles a script, and returns its parameters.
 ///
 /// # Errors
-/// Returns an error if the script has a fault that can be found without a run. Only the first is reported.
+/// Returns an error if the script has a fault that can be found without a run. Only the first is
+/// reported.
 pub fn sliders(role: Role, script: &Script) -> Result<Vec<Slider>, Fault> {
     runner::compile(role, script).map(|outline| outline.sliders)
 }

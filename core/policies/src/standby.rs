@@ -1,4 +1,5 @@
-//! Standby: what the spares of a redundant service do while they wait, and so what a failover costs in time and in data.
+//! Standby: what the spares of a redundant service do while they wait, and so what a failover costs
+//! in time and in data.
 
 mod cold;
 mod warm;

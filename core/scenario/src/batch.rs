@@ -1,4 +1,5 @@
-//! Batch jobs in a scenario: their stages, the queues that share the cluster, and the scheduler's settings.
+//! Batch jobs in a scenario: their stages, the queues that share the cluster, and the scheduler's
+//! settings.
 
 use super::{Distribution, TaskTraits, is_default, is_zero, one, one_u32};
 use serde::{Deserialize, Serialize};
@@ -11,16 +12,19 @@ use switchyard_base::clock::{Duration, Time};
 pub struct Batch {
     /// Batch jobs, at least 1. Within a queue they are served by priority, then by arrival.
     pub jobs: Vec<BatchJob>,
-    /// Hierarchical queues, each with a guaranteed share of the cluster. Default: 1 queue for all jobs.
+    /// Hierarchical queues, each with a guaranteed share of the cluster. Default: 1 queue for all
+    /// jobs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub queues: Vec<BatchQueue>,
-    /// Reclaiming: whether a queue below its guaranteed share preempts tasks of queues above theirs.
+    /// Reclaiming: whether a queue below its guaranteed share preempts tasks of queues above
+    /// theirs.
     pub reclaim: bool,
     /// Gang admission policy, which also decides whether jobs may overtake one that does not fit.
     pub gangs: GangAdmission,
     /// Delay scheduling: the time for which a job declines nodes that do not hold its input.
     pub locality_wait: Duration,
-    /// Speculative execution: whether a straggler gets a backup copy. The first copy to finish counts.
+    /// Speculative execution: whether a straggler gets a backup copy. The first copy to finish
+    /// counts.
     pub speculate: bool,
     /// Settings of LATE, the algorithm that picks tasks for speculative execution.
     pub late: Speculation,
@@ -67,19 +71,19 @@ pub struct BatchStage {
     /// Memory that each task holds, in the unit of the nodes' `memory`. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub memory: f64,
-    /// Gang size: the minimum number of tasks that run together, counting finished ones. They start at once, and stop
-    /// when fewer are left.
+    /// Gang size: the minimum number of tasks that run together, counting finished ones. They start
+    /// at once, and stop when fewer are left.
     #[serde(default = "one_u32")]
     pub gang: u32,
-    /// Data skew, as a Zipf exponent from 0 (even) to 10: the k-th task's share of data and work is proportional to 1 /
-    /// k^skew. Default 0.
+    /// Data skew, as a Zipf exponent from 0 (even) to 10: the k-th task's share of data and work is
+    /// proportional to 1 / k^skew. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub skew: f64,
     /// Input block that each task reads. Default: no input.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub input: Option<Blocks>,
-    /// Output size per task, in the data unit of `network.bandwidth`. The tasks of the next stage fetch their parts of
-    /// it before they start (the shuffle). Default 0.
+    /// Output size per task, in the data unit of `network.bandwidth`. The tasks of the next stage
+    /// fetch their parts of it before they start (the shuffle). Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub output: f64,
     /// Checkpointing, which lets a preempted or lost task resume. Default: such a task starts over.
@@ -111,7 +115,8 @@ pub struct Checkpoints {
     pub cost: Duration,
 }
 
-/// Batch queue with a guaranteed share of the cluster. Its usage is measured by its dominant resource.
+/// Batch queue with a guaranteed share of the cluster. Its usage is measured by its dominant
+/// resource.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -121,8 +126,8 @@ pub struct BatchQueue {
     /// Name of the parent queue, which must be listed earlier. Default: a top-level queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parent: Option<String>,
-    /// Weight: sibling queues divide their parent's guaranteed share, or the whole cluster, in proportion to it.
-    /// Default 1.
+    /// Weight: sibling queues divide their parent's guaranteed share, or the whole cluster, in
+    /// proportion to it. Default 1.
     #[serde(default = "one_u32")]
     pub weight: u32,
     /// Maximum usage including borrowed capacity, as a share of the cluster from 0 to 1. Default 1.
@@ -130,19 +135,22 @@ pub struct BatchQueue {
     pub max: f64,
 }
 
-/// Gang admission policy: how gangs get capacity, and whether jobs may overtake one that does not fit.
+/// Gang admission policy: how gangs get capacity, and whether jobs may overtake one that does not
+/// fit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum GangAdmission {
-    /// All or nothing, with backfilling: later jobs overtake the first blocked job only if they do not delay it.
+    /// All or nothing, with backfilling: later jobs overtake the first blocked job only if they do
+    /// not delay it.
     #[default]
     Backfill,
     /// All or nothing, in strict order: no job overtakes a blocked one, so capacity may stay idle.
     Strict,
     /// All or nothing, skipping blocked jobs: any job that fits starts, so a large gang may starve.
     Skip,
-    /// Incremental allocation: gangs take turns to reserve capacity for one task each, so two gangs can deadlock.
+    /// Incremental allocation: gangs take turns to reserve capacity for one task each, so two gangs
+    /// can deadlock.
     OneByOne,
 }
 
@@ -155,11 +163,11 @@ pub struct Speculation {
     pub every: Duration,
     /// Minimum running time before a task can count as slow. Default 60 s.
     pub min_age: Duration,
-    /// Slowness threshold, as a quantile of progress from 0 to 1: tasks of a stage, and nodes, below it count as slow.
-    /// Default 0.25.
+    /// Slowness threshold, as a quantile of progress from 0 to 1: tasks of a stage, and nodes,
+    /// below it count as slow. Default 0.25.
     pub slow: f64,
-    /// Maximum number of backup copies at a time, as a share of the cluster's CPU cores from 0 to 1; 1 copy is always
-    /// allowed. Default 0.1.
+    /// Maximum number of backup copies at a time, as a share of the cluster's CPU cores from 0 to
+    /// 1; 1 copy is always allowed. Default 0.1.
     pub copies: f64,
 }
 
@@ -203,7 +211,8 @@ impl BatchJob {
         stage.name.as_deref().unwrap_or(&self.name)
     }
 
-    /// Returns the attributes of the tasks of `stage`: the job's priority, and the stage's CPU and memory.
+    /// Returns the attributes of the tasks of `stage`: the job's priority, and the stage's CPU and
+    /// memory.
     pub fn attributes_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
         let cpu = Some(stage.cpu);
         let memory = Some(stage.memory);

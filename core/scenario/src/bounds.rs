@@ -10,9 +10,11 @@ use switchyard_base::quantity;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 struct Range {
-    /// Lower bound, inclusive, in the metric's unit or with one, such as `99.9%`. Default: no lower bound.
+    /// Lower bound, inclusive, in the metric's unit or with one, such as `99.9%`. Default: no lower
+    /// bound.
     min: Option<Bound>,
-    /// Upper bound, inclusive, in the metric's unit or with one, such as `200ms`. Default: no upper bound.
+    /// Upper bound, inclusive, in the metric's unit or with one, such as `200ms`. Default: no upper
+    /// bound.
     max: Option<Bound>,
 }
 

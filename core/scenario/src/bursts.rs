@@ -1,6 +1,7 @@
 //! The textbook notation for a job: alternating CPU and I/O bursts.
 //!
-//! In the text form, an I/O burst is written in parentheses, with an optional device name before its length: `3 (2) 2`, `(input 2) 3 (output 4)`.
+//! In the text form, an I/O burst is written in parentheses, with an optional device name before
+//! its length: `3 (2) 2`, `(input 2) 3 (output 4)`.
 
 use crate::IoBurst;
 use switchyard_base::clock::Duration;
@@ -25,7 +26,8 @@ impl Bursts {
         self.io.extend((!length.is_zero()).then(|| IoBurst::new(self.work, length, device)));
     }
 
-    /// Parses the text form, using `parse_time` for each number. Returns `None` if it is malformed or the bursts do not alternate.
+    /// Parses the text form, using `parse_time` for each number. Returns `None` if it is malformed
+    /// or the bursts do not alternate.
     pub fn parse(text: &str, parse_time: impl Fn(&str) -> Option<Duration>) -> Option<Self> {
         let mut bursts = Self::default();
         let (first, mut rest) = split(text, ['(', '（']);

@@ -8,7 +8,8 @@ use std::fmt;
 
 /// Maximum number of tiers in a call chain.
 const LAYERS_MAX: usize = 32;
-/// Maximum number of calls that one request can cause, excluding retries. Without a limit, tiers that each call the next twice would cause billions.
+/// Maximum number of calls that one request can cause, excluding retries. Without a limit, tiers
+/// that each call the next twice would cause billions.
 const FAN_OUT_MAX: usize = 1_000;
 
 /// Call to another class, which may be written as its name alone.
@@ -19,7 +20,8 @@ const FAN_OUT_MAX: usize = 1_000;
 pub struct Call {
     /// Class that is called.
     pub class: String,
-    /// Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache. Default 1.
+    /// Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache.
+    /// Default 1.
     #[serde(
         default = "one",
         skip_serializing_if = "is_one",
@@ -27,7 +29,8 @@ pub struct Call {
     )]
     #[cfg_attr(feature = "schema", schemars(schema_with = "switchyard_base::quantity::schema"))]
     pub probability: f64,
-    /// Whether the call starts together with the adjacent calls in the list that are also parallel. Default false.
+    /// Whether the call starts together with the adjacent calls in the list that are also parallel.
+    /// Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub parallel: bool,
 }
@@ -79,7 +82,8 @@ impl<'de> de::Visitor<'de> for CallVisitor {
 }
 
 impl Additions {
-    /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a single class name.
+    /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a
+    /// single class name.
     #[doc(hidden)]
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
         let listed = self
@@ -159,7 +163,8 @@ impl CallGraph {
         }
         let mut unsorted = (0..caller_counts.len()).filter(|source| caller_counts[*source] > 0);
         let Some(first) = unsorted.clone().next() else { return Ok(()) };
-        // Every unsorted source has an unsorted caller, so following the callers must end in a cycle.
+        // Every unsorted source has an unsorted caller, so following the callers must end in a
+        // cycle.
         let mut caller_of = vec![0; caller_counts.len()];
         unsorted.by_ref().for_each(|source| {
             self.callees(source).for_each(|(callee, _)| caller_of[callee] = source)

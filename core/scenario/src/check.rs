@@ -1,6 +1,8 @@
 //! Validation of scenarios: ranges, references to names, and size limits.
 //!
-//! The parser and the simulation's constructor both run these checks, so a scenario built in code follows the same rules as one from a file. Only the first problem is reported, because users fix one at a time.
+//! The parser and the simulation's constructor both run these checks, so a scenario built in code
+//! follows the same rules as one from a file. Only the first problem is reported, because users fix
+//! one at a time.
 
 pub(crate) mod additions;
 mod batch;
@@ -28,7 +30,8 @@ use switchyard_trace::predicate::ExpectationTarget;
 
 /// Maximum number of nodes, including those that the script adds.
 pub const NODES: usize = 10_000;
-/// Maximum number of explicitly listed tasks, including those that the script submits. The longest public workload logs have six million.
+/// Maximum number of explicitly listed tasks, including those that the script submits. The longest
+/// public workload logs have six million.
 pub const TASKS: usize = 10_000_000;
 /// Maximum number of steps in a script.
 pub const STEPS: usize = 10_000;
@@ -52,7 +55,8 @@ pub(crate) const LISTED_NAMES_MAX: usize = 24;
 /// A validation error in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// Path of the invalid setting, such as `nodes.0.cpu`. Empty if the error concerns the whole scenario.
+    /// Path of the invalid setting, such as `nodes.0.cpu`. Empty if the error concerns the whole
+    /// scenario.
     pub path: String,
     /// Description of the problem and of what was expected.
     pub message: String,
@@ -60,7 +64,8 @@ pub struct Problem {
 
 impl Problem {
     pub(crate) fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
-        // Truncate the message, because it may quote arbitrarily long names from an untrusted scenario.
+        // Truncate the message, because it may quote arbitrarily long names from an untrusted
+        // scenario.
         Self { path: path.into(), message: hint::cut(&message.into(), MESSAGE_MAX) }
     }
 
@@ -192,7 +197,8 @@ impl Scenario {
     }
 
     fn check_class_count(&self) -> Result<(), Problem> {
-        // A batch job whose stages have no names is a class, so the jobs come on top of the sources.
+        // A batch job whose stages have no names is a class, so the jobs come on top of the
+        // sources.
         let (path, max) = if self.batch.is_some() {
             ("batch.jobs", SOURCES + batch::JOBS_MAX as usize)
         } else {
@@ -345,7 +351,8 @@ impl Scenario {
             let fail =
                 |message: String| Err(Problem::new("", message).within(name).within("expect"));
             if let Err(message) = self.has_metric(name) {
-                // A single word can only be a metric name. Several words are a condition, so report that parser's error.
+                // A single word can only be a metric name. Several words are a condition, so report
+                // that parser's error.
                 match ExpectationTarget::parse(name)
                     .and_then(|subject| subject.check(&self.names()))
                 {
@@ -372,7 +379,8 @@ impl Scenario {
 }
 
 impl Policies {
-    /// Checks that the placement `policy` is compatible with the binding mode. All but the default policy need late binding.
+    /// Checks that the placement `policy` is compatible with the binding mode. All but the default
+    /// policy need late binding.
     #[doc(hidden)]
     pub fn check_place_policy(&self, policy: &PlacePolicy) -> CheckResult {
         if policy.index() == 0 || self.binding == Binding::Late {

@@ -1,22 +1,24 @@
-//! Protocol comparison: the consensus protocols that a scenario runs side by side, and the probe client that measures them.
+//! Protocol comparison: the consensus protocols that a scenario runs side by side, and the probe
+//! client that measures them.
 
 use super::{Input, Step};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::ControlPolicy;
 
-/// Comparison of consensus protocols under the same network conditions. Delays and losses depend only on the link and
-/// the millisecond, and election timeouts only on how many expired before, however many messages a protocol sends.
+/// Comparison of consensus protocols under the same network conditions. Delays and losses depend
+/// only on the link and the millisecond, and election timeouts only on how many expired before,
+/// however many messages a protocol sends.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Compare {
-    /// Protocols to run beside `control`, at most 5. They inherit its size, timers and disk settings where they keep
-    /// their own defaults. Default: none.
+    /// Protocols to run beside `control`, at most 5. They inherit its size, timers and disk
+    /// settings where they keep their own defaults. Default: none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub with: Vec<ControlPolicy>,
-    /// Interval at which a probe client writes to the leader known to the gateway; 0 turns the probe off. Default 10
-    /// ms.
+    /// Interval at which a probe client writes to the leader known to the gateway; 0 turns the
+    /// probe off. Default 10 ms.
     pub probe: Duration,
     /// Probe timeout: a write that takes longer starts an outage. Default 100 ms.
     pub timeout: Duration,
@@ -33,7 +35,8 @@ impl Default for Compare {
 }
 
 impl super::Scenario {
-    /// Returns the control planes to compare, starting with the scenario's main one. The list is empty if the scenario names no others.
+    /// Returns the control planes to compare, starting with the scenario's main one. The list is
+    /// empty if the scenario names no others.
     pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
         let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else {
@@ -44,7 +47,10 @@ impl super::Scenario {
             .collect()
     }
 
-    /// Returns this scenario with the same load and faults under `protocols`. Several protocols run side by side, and `n1` becomes the first leader unless the script already forces an election. The summary and expectations are removed, as is anything that one of the protocols does not support.
+    /// Returns this scenario with the same load and faults under `protocols`. Several protocols run
+    /// side by side, and `n1` becomes the first leader unless the script already forces an
+    /// election. The summary and expectations are removed, as is anything that one of the protocols
+    /// does not support.
     #[must_use]
     pub fn with_protocols(&self, protocols: &[ControlPolicy]) -> Self {
         let Some((first, others)) = protocols.split_first() else { return self.clone() };

@@ -1,6 +1,9 @@
-//! Backward-compatible storage of the autoscaler's script. [`Policies`] has no field for it, so it is stored inside the predictor policy.
+//! Backward-compatible storage of the autoscaler's script. [`Policies`] has no field for it, so it
+//! is stored inside the predictor policy.
 //!
-//! `Scenario::parse` followed by `World::new` must keep running that script, and shared links store the policies of their side-by-side runs in this form. Nothing else reads this slot, and new keys must not be stored this way: see [`crate::RunConfig`].
+//! `Scenario::parse` followed by `World::new` must keep running that script, and shared links store
+//! the policies of their side-by-side runs in this form. Nothing else reads this slot, and new keys
+//! must not be stored this way: see [`crate::RunConfig`].
 
 use crate::Policies;
 use switchyard_policies::predict::PredictPolicy;

@@ -1,8 +1,14 @@
-//! The whole configuration of a run: a [`Scenario`], and the keys that the format has gained since that type was released.
+//! The whole configuration of a run: a [`Scenario`], and the keys that the format has gained since
+//! that type was released.
 //!
-//! A struct with public fields cannot gain a field without breaking its users. A new key therefore becomes a field of [`Additions`], whose structs mirror the scenario's, and gets an entry in `config/tree.rs`. In a file it appears alongside the other keys. There is no `Deref`, because a coercion to `&Scenario` would silently drop the additions.
+//! A struct with public fields cannot gain a field without breaking its users. A new key therefore
+//! becomes a field of [`Additions`], whose structs mirror the scenario's, and gets an entry in
+//! `config/tree.rs`. In a file it appears alongside the other keys. There is no `Deref`, because a
+//! coercion to `&Scenario` would silently drop the additions.
 //!
-//! Three released keys accept new forms: `calls`, `service` and the `by` of a scale-up. Their old fields then hold the closest value that their types can represent (the first call, the mean and 255 %), so that the [`Scenario`] alone is still valid.
+//! Three released keys accept new forms: `calls`, `service` and the `by` of a scale-up. Their old
+//! fields then hold the closest value that their types can represent (the first call, the mean and
+//! 255 %), so that the [`Scenario`] alone is still valid.
 
 pub(crate) mod scale_up;
 pub(crate) mod tree;
@@ -37,15 +43,18 @@ pub struct RunConfig {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Additions {
-    /// Time lost on each context switch, under a queue discipline that does not set its own. Default 0.
+    /// Time lost on each context switch, under a queue discipline that does not set its own.
+    /// Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub context_switch: Duration,
-    /// Warm-up time: tasks and requests that begin earlier are left out of the statistics of times and the success rate. This
-    /// period is left out of the throughput, the goodput, the outage and the mean numbers of tasks. Counts, amplification,
-    /// wasted work, utilisation and cost cover the whole run. Default 0.
+    /// Warm-up time: tasks and requests that begin earlier are left out of the statistics of times
+    /// and the success rate. This period is left out of the throughput, the goodput, the outage and
+    /// the mean numbers of tasks. Counts, amplification, wasted work, utilisation and cost cover
+    /// the whole run. Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub warm_up: Duration,
-    /// The additions of each source, indexed like `Scenario::workload`. Trailing sources without additions are omitted.
+    /// The additions of each source, indexed like `Scenario::workload`. Trailing sources without
+    /// additions are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub workload: Vec<SourceAdditions>,
@@ -61,28 +70,30 @@ pub struct Additions {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct SourceAdditions {
-    /// Downstream class that each task calls when its own work is done, or a list of calls that it makes in turn. A class
-    /// that is only called needs no `arrivals`. Default: none.
+    /// Downstream class that each task calls when its own work is done, or a list of calls that it
+    /// makes in turn. A class that is only called needs no `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::calls"))]
     pub calls: Vec<Call>,
-    /// Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a pool does. Default false.
+    /// Whether a task keeps its CPU on the worker until its calls are answered, as a thread of a
+    /// pool does. Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub holds_worker: bool,
-    /// Service time distribution: the work of a generated task, as time on a worker of speed 1. Required unless the
-    /// source lists its `tasks`. Default: none.
+    /// Service time distribution: the work of a generated task, as time on a worker of speed 1.
+    /// Required unless the source lists its `tasks`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(schema_with = "crate::schema::service"))]
     pub service: Option<ServiceTime>,
-    /// Name of the service whose containers run the tasks of the class; needs early binding. Default: the service that
-    /// `autoscale` names for the class, or none.
+    /// Name of the service whose containers run the tasks of the class; needs early binding.
+    /// Default: the service that `autoscale` names for the class, or none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub served_by: Option<String>,
-    /// Patience: the time after which a client withdraws an attempt that has not started, which counts as a timeout.
-    /// Default: no limit.
+    /// Patience: the time after which a client withdraws an attempt that has not started, which
+    /// counts as a timeout. Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub patience: Option<Distribution>,
-    /// The additions of each task, indexed like `Source::tasks`. Trailing tasks without additions are omitted.
+    /// The additions of each task, indexed like `Source::tasks`. Trailing tasks without additions
+    /// are omitted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub tasks: Vec<TaskAdditions>,
@@ -94,7 +105,8 @@ pub struct SourceAdditions {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TaskAdditions {
-    /// I/O bursts at given points of the task's work, in order. They replace the `io` of its source. Default: none.
+    /// I/O bursts at given points of the task's work, in order. They replace the `io` of its
+    /// source. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub io_bursts: Vec<IoBurst>,
 }
@@ -105,12 +117,13 @@ pub struct TaskAdditions {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct IoBurst {
-    /// Work that the task has done in all when the burst begins. With 0 or all of its work, the task begins or ends with I/O, which
-    /// needs early binding.
+    /// Work that the task has done in all when the burst begins. With 0 or all of its work, the
+    /// task begins or ends with I/O, which needs early binding.
     pub after: Duration,
     /// Duration of the burst.
     pub length: Duration,
-    /// Name of a device that serves one burst at a time, first come, first served. Default: none, and bursts overlap.
+    /// Name of a device that serves one burst at a time, first come, first served. Default: none,
+    /// and bursts overlap.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub device: String,
 }
@@ -121,7 +134,8 @@ impl IoBurst {
         Self { after, length, device: device.to_owned() }
     }
 
-    /// Returns whether the burst is allowed under `binding`. Late binding forbids a burst at the very start or end of a task's `work`, because the task is on no worker then.
+    /// Returns whether the burst is allowed under `binding`. Late binding forbids a burst at the
+    /// very start or end of a task's `work`, because the task is on no worker then.
     #[doc(hidden)]
     pub fn suits(&self, binding: Binding, work: Duration) -> bool {
         binding == Binding::Early || !(self.after.is_zero() || self.after == work)
@@ -135,7 +149,8 @@ impl From<Scenario> for RunConfig {
 }
 
 impl RunConfig {
-    /// Combines a scenario with its additions. Use [`RunConfig::check`] to verify that they are consistent.
+    /// Combines a scenario with its additions. Use [`RunConfig::check`] to verify that they are
+    /// consistent.
     pub fn new(mut scenario: Scenario, additions: Additions) -> Self {
         for (source, added) in scenario.workload.iter_mut().zip(&additions.workload) {
             source.calls =
@@ -158,7 +173,8 @@ impl RunConfig {
         Self::new(scenario, self.additions.clone())
     }
 
-    /// Returns the scenario if it is the complete configuration, that is, if there are no additions.
+    /// Returns the scenario if it is the complete configuration, that is, if there are no
+    /// additions.
     pub fn as_scenario(&self) -> Option<&Scenario> {
         self.additions.is_empty().then_some(&self.scenario)
     }
@@ -200,7 +216,8 @@ impl Additions {
         sources.filter_map(|(added, source)| Some((added.served_by.as_ref()?, &source.class)))
     }
 
-    /// Sets the I/O bursts of the task at index `task` in the source at index `source`. Does nothing if `bursts` is empty.
+    /// Sets the I/O bursts of the task at index `task` in the source at index `source`. Does
+    /// nothing if `bursts` is empty.
     pub fn set_io_bursts(&mut self, source: usize, task: usize, bursts: Vec<IoBurst>) {
         if bursts.is_empty() {
             return;
@@ -218,7 +235,8 @@ impl Additions {
             .map_or(&[], |task| &task.io_bursts)
     }
 
-    /// Removes trailing default entries from the lists, so that equivalent configurations compare equal.
+    /// Removes trailing default entries from the lists, so that equivalent configurations compare
+    /// equal.
     #[doc(hidden)]
     #[must_use]
     pub fn trimmed(mut self) -> Self {
@@ -229,7 +247,8 @@ impl Additions {
         self
     }
 
-    /// Returns a value that serialises as one document with the keys of `scenario` and of these additions.
+    /// Returns a value that serialises as one document with the keys of `scenario` and of these
+    /// additions.
     #[doc(hidden)]
     pub fn merged_with<'a>(&'a self, scenario: &'a Scenario) -> impl Serialize + 'a {
         Document { scenario, additions: self }

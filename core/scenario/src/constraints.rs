@@ -9,7 +9,8 @@ use switchyard_algorithms::kube::{
     WhenUnsatisfiable,
 };
 
-/// Converts the placement rules of `spec` into a pod template with no other fields set. A spread constraint without labels uses `service_selector`.
+/// Converts the placement rules of `spec` into a pod template with no other fields set. A spread
+/// constraint without labels uses `service_selector`.
 ///
 /// # Errors
 /// Returns an error if a label key is empty, or if its values are not valid for the operator.

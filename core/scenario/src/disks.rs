@@ -10,7 +10,7 @@ use switchyard_trace::trace::Checksums;
 pub struct Disks {
     /// Checksum policy: a node's reaction to corrupted data, which it reads when it restarts.
     pub checksums: Checksums,
-    /// Durable results: whether a worker keeps a task's result on disk until it is acknowledged, and reports it again
-    /// after a crash.
+    /// Durable results: whether a worker keeps a task's result on disk until it is acknowledged,
+    /// and reports it again after a crash.
     pub results: bool,
 }

@@ -14,14 +14,16 @@ use switchyard_policies::scale::unneeded::Rule;
 pub struct Autoscale {
     /// Horizontal autoscalers, at most 1 per service.
     pub services: Vec<Horizontal>,
-    /// Node pools from which the node autoscaler adds nodes. Nodes listed in the scenario's `nodes` are never removed.
+    /// Node pools from which the node autoscaler adds nodes. Nodes listed in the scenario's `nodes`
+    /// are never removed.
     pub pools: Vec<Pool>,
     /// Settings of the node autoscaler.
     pub nodes: NodeScaling,
 }
 
-/// Horizontal autoscaler: scales a service whose containers serve the tasks of one class. A ready container serves as
-/// many tasks at once as fit in its CPU limit (or else its CPU request), and at least 1.
+/// Horizontal autoscaler: scales a service whose containers serve the tasks of one class. A ready
+/// container serves as many tasks at once as fit in its CPU limit (or else its CPU request), and at
+/// least 1.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -38,25 +40,29 @@ pub struct Horizontal {
     /// Metric to scale on, averaged over the last interval.
     #[serde(default)]
     pub metric: ScaleMetric,
-    /// Target value of the metric: a percentage of the CPU request for `cpu`, otherwise a number of tasks.
+    /// Target value of the metric: a percentage of the CPU request for `cpu`, otherwise a number of
+    /// tasks.
     pub target: f64,
-    /// Tolerance: the relative deviation from the target, from 0 to 1, that causes no scaling. Default 0.1.
+    /// Tolerance: the relative deviation from the target, from 0 to 1, that causes no scaling.
+    /// Default 0.1.
     #[serde(default = "tolerance")]
     pub tolerance: f64,
     /// Interval between scaling decisions. Default 15 s.
     #[serde(default = "sync_period")]
     pub every: Duration,
-    /// Scale-up behaviour, as in a Kubernetes autoscaler with `behavior` set. Default: no stabilisation window, and at
-    /// most 4 replicas or 100% per 15 s, whichever is more.
+    /// Scale-up behaviour, as in a Kubernetes autoscaler with `behavior` set. Default: no
+    /// stabilisation window, and at most 4 replicas or 100% per 15 s, whichever is more.
     #[serde(default)]
     pub up: Pace,
-    /// Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of replicas.
+    /// Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of
+    /// replicas.
     #[serde(default)]
     pub down: Pace,
     /// Warm-up time: for this long after it becomes ready, a container reports full CPU usage.
     #[serde(default)]
     pub warm_up: Duration,
-    /// CPU initialisation period: for this long after a container becomes ready, the autoscaler ignores its CPU usage.
+    /// CPU initialisation period: for this long after a container becomes ready, the autoscaler
+    /// ignores its CPU usage.
     #[serde(default)]
     pub initialization: Duration,
     /// Scheduled scaling: periods with a minimum number of replicas, whatever the metric.
@@ -88,14 +94,14 @@ pub enum ScaleMetric {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Pace {
-    /// Stabilisation window: the autoscaler scales only as far as every recommendation within it agrees. Default: 0 s
-    /// up, 5 minutes down.
+    /// Stabilisation window: the autoscaler scales only as far as every recommendation within it
+    /// agrees. Default: 0 s up, 5 minutes down.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window: Option<Duration>,
     /// Rule that selects among the scaling policies.
     pub select: PaceSelect,
-    /// Scaling policies, each a limit on the rate of change. An empty list means 4 replicas and 100% per 15 s up, and
-    /// 100% per 15 s down.
+    /// Scaling policies, each a limit on the rate of change. An empty list means 4 replicas and
+    /// 100% per 15 s up, and 100% per 15 s down.
     pub policies: Vec<PacePolicy>,
 }
 
@@ -118,8 +124,8 @@ pub enum PaceSelect {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PacePolicy {
-    /// Maximum change: a number of replicas, or a percentage of the replicas at the start of the period (at most 1000000% up
-    /// and 100% down).
+    /// Maximum change: a number of replicas, or a percentage of the replicas at the start of the
+    /// period (at most 1000000% up and 100% down).
     #[serde(deserialize_with = "Portion::deserialize_change")]
     #[cfg_attr(feature = "schema", schemars(schema_with = "super::schema::change"))]
     pub by: Portion,
@@ -151,13 +157,14 @@ pub struct Scheduled {
 pub struct Predictive {
     /// Forecast horizon; set it to about the start-up time of a container.
     pub lead: Duration,
-    /// Period after which the load repeats; until one period has passed, the trend of the last 8 samples is
-    /// extrapolated. Default: the trend only.
+    /// Period after which the load repeats; until one period has passed, the trend of the last 8
+    /// samples is extrapolated. Default: the trend only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub season: Option<Duration>,
 }
 
-/// Node pool: identical nodes that the autoscaler can add. Each is billed from when it joins until it is removed.
+/// Node pool: identical nodes that the autoscaler can add. Each is billed from when it joins until
+/// it is removed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -177,7 +184,8 @@ pub struct Pool {
     /// Pool priority, for the expander `priority`: a larger number is preferred.
     #[serde(default)]
     pub priority: i32,
-    /// Spot instances: the provider reclaims the pool's nodes at random. Default: nodes are never reclaimed.
+    /// Spot instances: the provider reclaims the pool's nodes at random. Default: nodes are never
+    /// reclaimed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spot: Option<Spot>,
 }
@@ -189,7 +197,8 @@ pub struct Pool {
 pub struct Spot {
     /// Mean time until a node gets its interruption notice; exponentially distributed.
     pub lifetime: Duration,
-    /// Notice period: the node is drained for this long, then removed with whatever still runs on it.
+    /// Notice period: the node is drained for this long, then removed with whatever still runs on
+    /// it.
     pub notice: Duration,
 }
 
@@ -202,17 +211,18 @@ pub struct NodeScaling {
     pub every: Duration,
     /// Expander: the rule that picks a pool for containers and tasks that fit on no node.
     pub expander: Expander,
-    /// Scale-down threshold, from 0 to 1: a node is unneeded while less than this share of it is requested and its
-    /// containers fit elsewhere. Default 0.5.
+    /// Scale-down threshold, from 0 to 1: a node is unneeded while less than this share of it is
+    /// requested and its containers fit elsewhere. Default 0.5.
     pub threshold: f64,
     /// Time for which a node must be unneeded before it is drained. Default 10 minutes.
     pub unneeded: Duration,
     /// Time after a scale-up during which no node is drained. Default 10 minutes.
     pub delay_after_add: Duration,
-    /// Consolidation: whether nodes that run only containers are also removed above the threshold, or replaced by a
-    /// cheaper node.
+    /// Consolidation: whether nodes that run only containers are also removed above the threshold,
+    /// or replaced by a cheaper node.
     pub consolidate: bool,
-    /// Maximum share of the pools' nodes that is drained at once, from 0 to 1; the number is rounded up. Default 0.1.
+    /// Maximum share of the pools' nodes that is drained at once, from 0 to 1; the number is
+    /// rounded up. Default 0.1.
     pub at_once: f64,
 }
 
@@ -233,8 +243,8 @@ impl Default for NodeScaling {
     }
 }
 
-/// Sharded data on the nodes, in shards of equal size. A node that crashes or is removed loses its shard replicas; a
-/// drained node hands them over.
+/// Sharded data on the nodes, in shards of equal size. A node that crashes or is removed loses its
+/// shard replicas; a drained node hands them over.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -249,16 +259,18 @@ pub struct Data {
     /// Partitioner: the algorithm that assigns shards to nodes.
     #[serde(default)]
     pub partitioner: Partitioner,
-    /// Node label, such as `zone`, across whose values the replicas of a shard are spread. Default: no spreading.
+    /// Node label, such as `zone`, across whose values the replicas of a shard are spread. Default:
+    /// no spreading.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spread_by: Option<String>,
     /// Number of virtual nodes (ring points) per node, for the partitioner `ring`. Default 160.
     #[serde(default = "points")]
     pub points: u32,
-    /// Transfer rate of one shard replica, in data units per second. A node sends 1 and receives 1 at a time, and each
-    /// transfer takes the share `rate` / `network.bandwidth` of its speed.
+    /// Transfer rate of one shard replica, in data units per second. A node sends 1 and receives 1
+    /// at a time, and each transfer takes the share `rate` / `network.bandwidth` of its speed.
     pub rate: f64,
-    /// Classes whose tasks read the shard of their key, and so run only on nodes that hold it; needs early binding.
+    /// Classes whose tasks read the shard of their key, and so run only on nodes that hold it;
+    /// needs early binding.
     #[serde(default)]
     pub read_by: Vec<String>,
 }

@@ -43,11 +43,12 @@ pub struct FaultRates {
     /// Leadership transfers to a random control node, per second. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub transfer: f64,
-    /// Link impairments per second: a one-way link between 2 control nodes loses, duplicates and delays messages.
-    /// Default 0.
+    /// Link impairments per second: a one-way link between 2 control nodes loses, duplicates and
+    /// delays messages. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub impair: f64,
-    /// Clock drifts per second: a control node's clock runs at 0.8 to 1.25 times its rate. Default 0.
+    /// Clock drifts per second: a control node's clock runs at 0.8 to 1.25 times its rate.
+    /// Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub drift: f64,
     /// Full disks per second: a control node's disk temporarily accepts no writes. Default 0.
@@ -56,7 +57,8 @@ pub struct FaultRates {
     /// Slow disks per second: a control node's disk takes up to 100 ms per write. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub slow_disk: f64,
-    /// Forced snapshots per second: a control node takes a snapshot and compacts its log. Default 0.
+    /// Forced snapshots per second: a control node takes a snapshot and compacts its log.
+    /// Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub snapshot: f64,
     /// Slow control nodes per second: a node takes up to 50 ms per message and timer. Default 0.
@@ -68,12 +70,12 @@ pub struct FaultRates {
     /// Membership changes per second: the set of voters changes, and is later restored. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub membership: f64,
-    /// Lying disks per second: a control node's next crash loses up to 16 writes that were reported as durable, which
-    /// may violate safety. Default 0.
+    /// Lying disks per second: a control node's next crash loses up to 16 writes that were reported
+    /// as durable, which may violate safety. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub lying_disk: f64,
-    /// Disk corruptions per second (Raft only): 1 of the last 16 log entries of a control node is corrupted, which
-    /// shows at its next restart. Default 0.
+    /// Disk corruptions per second (Raft only): 1 of the last 16 log entries of a control node is
+    /// corrupted, which shows at its next restart. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub corrupt_disk: f64,
 }

@@ -49,19 +49,22 @@ pub struct Step {
     pub input: Input,
 }
 
-/// Input to a run, from a script or a user, and the only way to change a run. Nodes and tasks are given by name.
+/// Input to a run, from a script or a user, and the only way to change a run. Nodes and tasks are
+/// given by name.
 ///
-/// Where a worker's name is expected, a label such as `zone=a` means every worker in service that has it: in `crash`,
-/// `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`, `uncordon`, `isolate`,
-/// `corrupt_results`, the groups of `partition`, and one end of `cut` and `impair`. `zone` and `region` also mean the
-/// labels of Kubernetes. The name of a group of nodes means its workers, and the name of a region its workers and, for
-/// crashes, pauses and faults of the network, its control nodes.
+/// Where a worker's name is expected, a label such as `zone=a` means every worker in service that
+/// has it: in `crash`, `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`,
+/// `drain`, `uncordon`, `isolate`, `corrupt_results`, the groups of `partition`, and one end of
+/// `cut` and `impair`. `zone` and `region` also mean the labels of Kubernetes. The name of a group
+/// of nodes means its workers, and the name of a region its workers and, for crashes, pauses and
+/// faults of the network, its control nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Input {
-    /// Crashes the named worker or control node, which loses everything but its disk. Here and in other steps, a label
-    /// such as `zone=a` selects every worker that has it, a group's or a region's name all of its nodes, and `leader` or `follower` selects a control node by its
+    /// Crashes the named worker or control node, which loses everything but its disk. Here and in
+    /// other steps, a label such as `zone=a` selects every worker that has it, a group's or a
+    /// region's name all of its nodes, and `leader` or `follower` selects a control node by its
     /// role.
     Crash(String),
     /// Restarts the named node after a crash: a worker without tasks, a control node from its disk.
@@ -86,8 +89,8 @@ pub enum Input {
     SetPlace(PlacePolicy),
     /// Changes the predictor, `policies.predict`, for tasks that arrive from now on.
     SetPredict(PredictPolicy),
-    /// Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still reach all groups.
-    /// `others` stands for the control nodes that are not named.
+    /// Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still
+    /// reach all groups. `others` stands for the control nodes that are not named.
     Partition(Vec<Vec<String>>),
     /// Cuts a link in one direction, until `heal`.
     Cut(DirectedLink),
@@ -119,8 +122,8 @@ pub enum Input {
         /// Time to make a write durable (fsync).
         sync: Duration,
     },
-    /// Makes a control node's disk lie: a crash loses the latest writes although they were reported as durable.
-    /// Protocols rely on their disks, so this may violate safety.
+    /// Makes a control node's disk lie: a crash loses the latest writes although they were reported
+    /// as durable. Protocols rely on their disks, so this may violate safety.
     LyingDisk {
         /// Name of the control node.
         node: String,
@@ -129,7 +132,8 @@ pub enum Input {
     },
     /// Makes the named control node take a snapshot and compact its log.
     Snapshot(String),
-    /// Changes the membership of the control plane to a new set of voters, creating the nodes that do not exist yet.
+    /// Changes the membership of the control plane to a new set of voters, creating the nodes that
+    /// do not exist yet.
     SetReplicas {
         /// Names of the voters after the change, such as `[n1, n2, n4]`.
         voters: Vec<String>,
@@ -137,8 +141,8 @@ pub enum Input {
         #[serde(default)]
         way: ChangeWay,
     },
-    /// Asks the leader to add the named control node as a learner, which gets the log but has no vote. The node is
-    /// created if it does not exist.
+    /// Asks the leader to add the named control node as a learner, which gets the log but has no
+    /// vote. The node is created if it does not exist.
     AddLearner(String),
     /// Asks the leader to promote the named control node to a voter, as a single-server change.
     Promote(String),
@@ -146,7 +150,8 @@ pub enum Input {
     RemoveMember(String),
     /// Expires all election timers now, to provoke a split vote; written `split_vote: all`.
     SplitVote(All),
-    /// Sets all election timers to expire together with the latest one; written `align_timers: all`.
+    /// Sets all election timers to expire together with the latest one; written
+    /// `align_timers: all`.
     AlignTimers(All),
     /// Staggers the election timers so that they expire far apart; written `spread_timers: all`.
     SpreadTimers(All),
@@ -161,8 +166,8 @@ pub enum Input {
         /// New number of replicas.
         replicas: u16,
     },
-    /// Drains the named worker: its containers are evicted as far as disruption budgets allow, and it gets no new
-    /// containers or tasks.
+    /// Drains the named worker: its containers are evicted as far as disruption budgets allow, and
+    /// it gets no new containers or tasks.
     Drain(String),
     /// Uncordons the named worker after a drain, so that it gets work again.
     Uncordon(String),
@@ -177,14 +182,15 @@ pub enum Input {
         /// Read mode; `lease` needs a control plane with `reads: lease`.
         way: ReadWay,
     },
-    /// Drops a message in flight, given by the number of the event that sent it. On a connection it is retransmitted
-    /// later.
+    /// Drops a message in flight, given by the number of the event that sent it. On a connection it
+    /// is retransmitted later.
     Drop(u64),
     /// Holds a message in flight, given by the number of the event that sent it.
     Hold(u64),
     /// Delivers a message in flight now, given by the number of the event that sent it.
     Deliver(u64),
-    /// Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried.
+    /// Sends a client's write of 1 character to the leader, to be appended to the log. It is not
+    /// retried.
     Write(char),
     /// Changes the client settings, `policies.client`.
     SetClient(Client),
@@ -208,16 +214,18 @@ pub enum Input {
     Warn(TimedCondition),
     /// Cancels all open requests of the named class.
     Cancel(String),
-    /// Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
+    /// Corrupts a log entry on a control node's disk (Raft only). The node reads it when it
+    /// restarts.
     CorruptDisk {
         /// Name of the control node.
         node: String,
-        /// Position of the entry, counted back from the last one, which is 0. In a shorter log the first entry is
-        /// corrupted.
+        /// Position of the entry, counted back from the last one, which is 0. In a shorter log the
+        /// first entry is corrupted.
         #[serde(default)]
         back: u32,
     },
-    /// Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads them when it restarts.
+    /// Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads
+    /// them when it restarts.
     CorruptResults(String),
 }
 
@@ -293,12 +301,12 @@ pub struct DirectedLink {
 pub struct Slow {
     /// Name of the worker or control node.
     pub node: String,
-    /// New speed of a worker, as a factor of its original speed from 0.001 to 100; required for a worker.
-    /// Default: none.
+    /// New speed of a worker, as a factor of its original speed from 0.001 to 100; required for a
+    /// worker. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub factor: Option<f64>,
-    /// Processing time of a control node per message and timer, initially 0; required for a control node.
-    /// Default: none.
+    /// Processing time of a control node per message and timer, initially 0; required for a control
+    /// node. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delay: Option<Duration>,
 }
@@ -327,10 +335,12 @@ pub struct Impair {
     /// Probability that a message is lost, from 0 to 1. Default 0.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     pub loss: f64,
-    /// Probability that a message is duplicated, from 0 to 1; a connection drops the duplicate. Default 0.
+    /// Probability that a message is duplicated, from 0 to 1; a connection drops the duplicate.
+    /// Default 0.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     pub duplicate: f64,
-    /// Maximum extra delay: each message gets a random delay up to this, so messages may be reordered. Default 0 s.
+    /// Maximum extra delay: each message gets a random delay up to this, so messages may be
+    /// reordered. Default 0 s.
     #[serde(default, skip_serializing_if = "is_no_time")]
     pub delay: Duration,
 }

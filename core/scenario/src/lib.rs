@@ -1,10 +1,17 @@
 //! The scenario format: everything that determines a run.
 //!
-//! Scenarios are YAML, which includes JSON. These types define the format; `read.rs` parses it and `check.rs` validates it. The types are released and cannot gain fields, so new keys go into [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the simulation converts to integers.
+//! Scenarios are YAML, which includes JSON. These types define the format; `read.rs` parses it and
+//! `check.rs` validates it. The types are released and cannot gain fields, so new keys go into
+//! [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the simulation
+//! converts to integers.
 //!
-//! The doc comments of these types become the JSON Schema's descriptions and the manual's field reference. Each must give the unit of a plain number and contain no Rust links. If the schema has no default for an optional field, the comment ends with the default.
+//! The doc comments of these types become the JSON Schema's descriptions and the manual's field
+//! reference. Each must give the unit of a plain number and contain no Rust links. If the schema
+//! has no default for an optional field, the comment ends with the default.
 //!
-//! This crate must not depend on how a scenario runs, or on any other file format. Programs use it through the crate `switchyard`, whose documentation gives an overview of the crates. Used directly, it makes no compatibility promise.
+//! This crate must not depend on how a scenario runs, or on any other file format. Programs use it
+//! through the crate `switchyard`, whose documentation gives an overview of the crates. Used
+//! directly, it makes no compatibility promise.
 
 mod batch;
 mod bounds;
@@ -105,7 +112,8 @@ pub use self::{DirectedLink as Way, TimedCondition as Spell};
 /// The format version that this program writes.
 pub const VERSION: u32 = 1;
 
-/// Adds the task attributes to a struct. `$default` starts the sentence that documents each default. `#[serde(flatten)]` is not used, because it would lose the position of an error.
+/// Adds the task attributes to a struct. `$default` starts the sentence that documents each
+/// default. `#[serde(flatten)]` is not used, because it would lose the position of an error.
 macro_rules! with_task_attributes {
     ($default:literal, $(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }) => {
         $(#[$meta])*
@@ -134,15 +142,18 @@ macro_rules! with_task_attributes {
             #[doc = concat!($default, "no deadline.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub deadline: Option<Duration>,
-            /// The user's estimate of a task's work, read by the predictors `estimate` and `least_squares`.
+            /// The user's estimate of a task's work, read by the predictors `estimate` and
+            /// `least_squares`.
             #[doc = concat!($default, "no estimate.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub estimate: Option<Duration>,
-            /// Weight of a task under proportional-share and weighted policies, such as its number of lottery tickets.
+            /// Weight of a task under proportional-share and weighted policies, such as its number
+            /// of lottery tickets.
             #[doc = concat!($default, "1.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub weight: Option<u32>,
-            /// Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
+            /// Period of a task, by which rate-monotonic scheduling ranks it; it does not make the
+            /// task repeat.
             #[doc = concat!($default, "the interval of `deterministic` arrivals, or no period.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub period: Option<Duration>,
@@ -150,7 +161,8 @@ macro_rules! with_task_attributes {
             #[doc = concat!($default, "no I/O.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub io: Option<Io>,
-            /// Tenant that owns a task, for the fair-share policies. Only tenants that `workload` names exist.
+            /// Tenant that owns a task, for the fair-share policies. Only tenants that `workload`
+            /// names exist.
             #[doc = concat!($default, "one unnamed tenant.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub tenant: Option<String>,
@@ -158,7 +170,8 @@ macro_rules! with_task_attributes {
             #[doc = concat!($default, "the unnamed region.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub region: Option<String>,
-            /// Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
+            /// Routing key, such as a session or user ID: hashing balancers send equal keys to the
+            /// same node.
             #[doc = concat!($default, "a unique key per task.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub key: Option<String>,
@@ -186,8 +199,8 @@ macro_rules! with_task_attributes {
     };
 }
 
-/// Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed always give the
-/// same run.
+/// Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed
+/// always give the same run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -203,22 +216,23 @@ pub struct Scenario {
     /// Random seed, from which all randomness of the run is derived.
     #[serde(default)]
     pub seed: u64,
-    /// End time of the run; required with control nodes, services, autoscalers and anything else that never stops.
-    /// Default: the run ends when no event is left.
+    /// End time of the run; required with control nodes, services, autoscalers and anything else
+    /// that never stops. Default: the run ends when no event is left.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
-    /// Consensus protocol of the control plane, with its parameters. Default: 1 control node that never fails.
+    /// Consensus protocol of the control plane, with its parameters. Default: 1 control node that
+    /// never fails.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub control: Option<ControlPolicy>,
     /// Comparison with other consensus protocols under the same faults. Default: no comparison.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub compare: Option<Compare>,
-    /// Initial logs of control nodes: for each node name, the terms of its no-op entries in order. Every node starts in
-    /// the highest of these terms. Default: empty logs.
+    /// Initial logs of control nodes: for each node name, the terms of its no-op entries in order.
+    /// Every node starts in the highest of these terms. Default: empty logs.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub logs: BTreeMap<String, Vec<u64>>,
-    /// Disk settings: checksums, and results stored by workers; needs a replicated control plane. Default: no checksums
-    /// and no stored results.
+    /// Disk settings: checksums, and results stored by workers; needs a replicated control plane.
+    /// Default: no checksums and no stored results.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disks: Option<Disks>,
     /// Worker nodes. The list may be empty only with a replicated control plane and no workload.
@@ -232,8 +246,8 @@ pub struct Scenario {
     /// Scheduling and resilience policies.
     #[serde(default)]
     pub policies: Policies,
-    /// Network model: latency, bandwidth, message loss and regions. Default: no loss, and no latency except 1 ms with a
-    /// replicated control plane.
+    /// Network model: latency, bandwidth, message loss and regions. Default: no loss, and no
+    /// latency except 1 ms with a replicated control plane.
     #[serde(default, skip_serializing_if = "Network::is_default")]
     pub network: Network,
     /// Script: faults and other inputs, each at a given time. Default: none.
@@ -245,8 +259,8 @@ pub struct Scenario {
     /// Error injection: the attempts that workers answer with an error. Default: no errors.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub errors: Option<Errors>,
-    /// Redundancy model: the workers as units of one service, with random failures, spares and repair crews.
-    /// Default: none.
+    /// Redundancy model: the workers as units of one service, with random failures, spares and
+    /// repair crews. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub redundancy: Option<Redundancy>,
     /// Alert rules over metrics. Default: none.
@@ -264,26 +278,29 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Batch>"))]
     pub batch: Option<Shared<Batch>>,
-    /// Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`: `as-is`, `queue=lifo`.
-    /// Default: none.
+    /// Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`:
+    /// `as-is`, `queue=lifo`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lanes: Vec<String>,
-    /// Expectations, checked when the run ends: a map from a metric name, or a condition such as `two leaders`, to its
-    /// bounds. Default: none.
+    /// Expectations, checked when the run ends: a map from a metric name, or a condition such as
+    /// `two leaders`, to its bounds. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub expect: BTreeMap<String, Bounds>,
-    /// Free-form notes, such as the header of an imported file; they do not affect the run. Default: none.
+    /// Free-form notes, such as the header of an imported file; they do not affect the run.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
 }
 
 impl Scenario {
-    /// Returns whether the control plane runs a replication protocol, instead of being a single node that never fails.
+    /// Returns whether the control plane runs a replication protocol, instead of being a single
+    /// node that never fails.
     pub fn is_replicated(&self) -> bool {
         self.control.as_ref().is_some_and(|control| control.index() > 0)
     }
 
-    /// Returns whether `other` differs at most in title and summary, which may be corrected after a copy was stored.
+    /// Returns whether `other` differs at most in title and summary, which may be corrected after a
+    /// copy was stored.
     #[doc(hidden)]
     pub fn runs_like(&self, other: &Self) -> bool {
         Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() }
@@ -296,7 +313,8 @@ impl Scenario {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NodeSpec {
-    /// Node name; with a `count` above 1, a number is appended, and the name itself means the whole group. Default: `w1`, `w2` and so on.
+    /// Node name; with a `count` above 1, a number is appended, and the name itself means the whole
+    /// group. Default: `w1`, `w2` and so on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Number of identical nodes. Default 1.
@@ -314,7 +332,8 @@ pub struct NodeSpec {
     /// Speed, in seconds of work per second. Default 1.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub speed: f64,
-    /// Load-balancing weight: the node's relative share of tasks under weighted balancers. Default 1.
+    /// Load-balancing weight: the node's relative share of tasks under weighted balancers.
+    /// Default 1.
     #[serde(default = "one_u32", skip_serializing_if = "is_one")]
     pub weight: u32,
     /// Price per hour, in any currency. Default: 1 per CPU core.
@@ -323,8 +342,8 @@ pub struct NodeSpec {
     /// Region of the node. Default: the unnamed region.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
-    /// Node labels, for selectors, affinities and script steps; `kubernetes.io/hostname` and, in a named region,
-    /// `topology.kubernetes.io/region` are added. Default: none.
+    /// Node labels, for selectors, affinities and script steps; `kubernetes.io/hostname` and, in a
+    /// named region, `topology.kubernetes.io/region` are added. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
     /// Taints, which repel containers that do not tolerate them. Default: none.
@@ -336,7 +355,8 @@ pub struct NodeSpec {
     /// Maximum number of containers on the node. Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub containers: Option<u32>,
-    /// Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default: none.
+    /// Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default:
+    /// none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub extended: BTreeMap<String, u64>,
 }
@@ -354,12 +374,12 @@ pub struct Source {
     /// Arrival process of generated tasks; needs `service`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub arrivals: Option<Arrivals>,
-    /// Service time distribution: the work of a generated task, as time on a worker of speed 1. Required unless the
-    /// source lists its `tasks`. Default: none.
+    /// Service time distribution: the work of a generated task, as time on a worker of speed 1.
+    /// Required unless the source lists its `tasks`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub service: Option<Distribution>,
-    /// Key distribution from which generated tasks draw their routing keys, instead of one `key`. Default: a unique key
-    /// per task.
+    /// Key distribution from which generated tasks draw their routing keys, instead of one `key`.
+    /// Default: a unique key per task.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keys: Option<Keys>,
     /// Maximum number of generated tasks. Default: no limit.
@@ -374,16 +394,16 @@ pub struct Source {
     /// Number of clients that share the source's requests, each with its own guards. Default 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clients: Option<u32>,
-    /// Think time of a closed loop, instead of `arrivals`: each client waits this long, sends a request and waits for
-    /// its outcome. Default: an open loop.
+    /// Think time of a closed loop, instead of `arrivals`: each client waits this long, sends a
+    /// request and waits for its outcome. Default: an open loop.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub think: Option<Distribution>,
-    /// Downstream class that each task calls when its own work is done. A class that is only called needs no
-    /// `arrivals`. Default: none.
+    /// Downstream class that each task calls when its own work is done. A class that is only called
+    /// needs no `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub calls: Option<String>,
-    /// Workers that may run the source's tasks, each by its name, its group, its region or a label; needs early binding.
-    /// Default: all workers.
+    /// Workers that may run the source's tasks, each by its name, its group, its region or a label;
+    /// needs early binding. Default: all workers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<String>,
     /// Timeout of one attempt, for this source. Default: `policies.client.timeout`.
@@ -437,7 +457,8 @@ impl TaskTraits<'_> {
     }
 }
 
-/// I/O pattern: after each CPU burst of `every`, the task releases its CPU for `length`. No I/O follows the last burst.
+/// I/O pattern: after each CPU burst of `every`, the task releases its CPU for `length`. No I/O
+/// follows the last burst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -455,8 +476,8 @@ pub struct TaskSpec {
     /// Task name. Default: `T1`, `T2` and so on, in order of arrival.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Class name; tasks of one source that arrive together keep their order across classes. Default: that of its
-    /// source.
+    /// Class name; tasks of one source that arrive together keep their order across classes.
+    /// Default: that of its source.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub class: Option<String>,
     /// Arrival time.
@@ -467,8 +488,8 @@ pub struct TaskSpec {
     /// Dependencies: the names of the tasks that must finish before this one starts. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub after: Vec<String>,
-    /// Output size, in the data unit of `network.bandwidth`: a dependent task on another node fetches it before it
-    /// starts. Default 0.
+    /// Output size, in the data unit of `network.bandwidth`: a dependent task on another node
+    /// fetches it before it starts. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub output: f64,
 }
@@ -479,7 +500,8 @@ pub struct TaskSpec {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Binding {
-    /// Early binding: the balancer picks a node on arrival, and the task waits in that node's queue.
+    /// Early binding: the balancer picks a node on arrival, and the task waits in that node's
+    /// queue.
     #[default]
     Early,
     /// Late binding: the task waits in one central queue until a node has capacity for it.
@@ -487,7 +509,8 @@ pub enum Binding {
 }
 
 impl Binding {
-    /// Returns whether the queue discipline with key `queue` chooses the nodes under this binding, instead of the balancer and the placement policy.
+    /// Returns whether the queue discipline with key `queue` chooses the nodes under this binding,
+    /// instead of the balancer and the placement policy.
     #[doc(hidden)]
     pub fn reserves_nodes(self, queue: &str) -> bool {
         self == Self::Late && ["easy", "conservative"].contains(&queue)
@@ -510,23 +533,26 @@ pub struct Detect {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Network {
-    /// One-way latency of a message within a region. Default: 0 s, or 1 ms with a replicated control plane.
+    /// One-way latency of a message within a region. Default: 0 s, or 1 ms with a replicated
+    /// control plane.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latency: Option<Distribution>,
-    /// Bandwidth between two nodes, in data units per second; sizes of outputs, blocks, images and shards use the same
-    /// unit, such as MB. Default: no limit.
+    /// Bandwidth between two nodes, in data units per second; sizes of outputs, blocks, images and
+    /// shards use the same unit, such as MB. Default: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bandwidth: Option<f64>,
-    /// Probability that a message is lost, from 0 to 0.9. A sender that needs an answer retransmits.
+    /// Probability that a message is lost, from 0 to 0.9. A sender that needs an answer
+    /// retransmits.
     pub loss: f64,
     /// Region of the control plane and its gateway. Default: the unnamed region.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
-    /// Regions of the control nodes `n1`, `n2` and so on, in that order. Default: `network.region` for each node not
-    /// listed.
+    /// Regions of the control nodes `n1`, `n2` and so on, in that order. Default: `network.region`
+    /// for each node not listed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub control: Vec<String>,
-    /// Extra one-way latency between regions, the same in both directions, such as `{eu: {us: 40ms}}`. Default: none.
+    /// Extra one-way latency between regions, the same in both directions, such as
+    /// `{eu: {us: 40ms}}`. Default: none.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub regions: BTreeMap<String, BTreeMap<String, Duration>>,
     /// Coordinates of regions by name, for the balancer `geoproximity`. Default: none.
@@ -575,8 +601,8 @@ pub struct Submit {
 }
 }
 
-/// Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the expected value of a
-/// condition. In a file, a number may have a unit, and `5..9` is a range.
+/// Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the
+/// expected value of a condition. In a file, a number may have a unit, and `5..9` is a range.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Bounds {
     /// Lower bound.
@@ -612,7 +638,8 @@ impl Scenario {
     /// Returns the dependency graph of the tasks, or `None` if no task has dependencies.
     ///
     /// # Errors
-    /// Returns an error if a task's `after` list is invalid. The error holds the source's index, the task's index within that source, and a message.
+    /// Returns an error if a task's `after` list is invalid. The error holds the source's index,
+    /// the task's index within that source, and a message.
     pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
         let tasks = || self.workload.iter().flat_map(|source| &source.tasks);
         if tasks().all(|task| task.after.is_empty()) {

@@ -1,6 +1,7 @@
 //! The names of the metrics that a scenario's expectations may use.
 //!
-//! The names are paths into the results at the end of a run, and the `view` module looks up their values. This module holds only the names, so that a scenario can be checked without running it.
+//! The names are paths into the results at the end of a run, and the `view` module looks up their
+//! values. This module holds only the names, so that a scenario can be checked without running it.
 
 use super::{NodeSpec, Scenario};
 use switchyard_base::failure::Failure;
@@ -64,7 +65,8 @@ const PROBE: &[&str] = &[
     "round_trips",
     "lost",
 ];
-/// Metrics of runs with clients, a detector, healing rules or redundancy, grouped by prefix. A full name is `prefix.metric`.
+/// Metrics of runs with clients, a detector, healing rules or redundancy, grouped by prefix. A full
+/// name is `prefix.metric`.
 pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
     (
         "clients",
@@ -114,7 +116,8 @@ pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
 
 /// The older name of [`RESILIENCE_METRICS`].
 pub use self::RESILIENCE_METRICS as RESILIENCE_FIGURES;
-/// Metrics of runs with autoscalers or sharded data, grouped by prefix. A full name is `prefix.metric`.
+/// Metrics of runs with autoscalers or sharded data, grouped by prefix. A full name is
+/// `prefix.metric`.
 pub const ELASTIC_METRICS: [(&str, &[&str]); 3] = [
     ("bill", &["total", "node_hours"]),
     ("pools", &["nodes", "peak", "added", "removed", "replaced", "reclaimed"]),
@@ -267,7 +270,8 @@ impl Scenario {
                     "workers.NAME.utilisation",
                     "services.NAME.ready",
                 ];
-                // These are listed separately, because they are read from the simulation itself and not from a view of it.
+                // These are listed separately, because they are read from the simulation itself and
+                // not from a view of it.
                 let from_world = [
                     "tally.interrupted",
                     "control.failovers",
@@ -290,7 +294,9 @@ impl Scenario {
 }
 
 impl NodeSpec {
-    /// Appends the names of these nodes to `names`, which lists all earlier nodes. A named group of several nodes gets suffixes from 1. An unnamed node is called `w` followed by its number in the run.
+    /// Appends the names of these nodes to `names`, which lists all earlier nodes. A named group of
+    /// several nodes gets suffixes from 1. An unnamed node is called `w` followed by its number in
+    /// the run.
     pub fn name_into(&self, names: &mut Vec<String>) {
         for copy in 1..=self.count {
             let name = match (&self.name, self.count) {
@@ -327,7 +333,8 @@ fn check_one_of(kind: &str, word: &str, candidates: Vec<&str>) -> Result<(), Str
     Err(describe_unknown(kind, word, candidates.clone(), &candidates))
 }
 
-/// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by `plain_name`.
+/// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by
+/// `plain_name`.
 fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), String> {
     if candidates.contains(&word) {
         return Ok(());

@@ -16,7 +16,8 @@ impl Scenario {
         workload_classes.chain(batch_classes).filter(|class| seen.insert(*class)).collect()
     }
 
-    /// Returns the names of the workers, control nodes and tasks, including the nodes that the script adds, with a validator for metric names.
+    /// Returns the names of the workers, control nodes and tasks, including the nodes that the
+    /// script adds, with a validator for metric names.
     pub fn names(&self) -> Names<'_> {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());

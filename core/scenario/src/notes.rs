@@ -1,6 +1,10 @@
-//! Notes about settings that a scenario accepts and its run ignores, or that are most likely a mistake.
+//! Notes about settings that a scenario accepts and its run ignores, or that are most likely a
+//! mistake.
 //!
-//! A setting gets a note if the rest of the scenario prevents it from having any effect, whatever the seed. Two kinds get no note: a setting that waits for an event, such as a disruption budget without a drain, and an attribute that another policy would read, such as a task's priority under `fcfs`. The tests in `tests/suite/effect` check these rules against actual runs.
+//! A setting gets a note if the rest of the scenario prevents it from having any effect, whatever
+//! the seed. Two kinds get no note: a setting that waits for an event, such as a disruption budget
+//! without a drain, and an attribute that another policy would read, such as a task's priority
+//! under `fcfs`. The tests in `tests/suite/effect` check these rules against actual runs.
 
 mod fields;
 mod policies;
@@ -92,7 +96,8 @@ impl RunConfig {
         policies::unread_params(&cx, &queue).map(|(param, _)| param).collect()
     }
 
-    /// Returns notes like [`RunConfig::notes`] for time `now` of a run that received `inputs`. Policies set by steps count only if they are active at that time.
+    /// Returns notes like [`RunConfig::notes`] for time `now` of a run that received `inputs`.
+    /// Policies set by steps count only if they are active at that time.
     #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
         let scenario = &self.scenario;
@@ -109,7 +114,8 @@ impl RunConfig {
 
 const NO_TASKS: &str = "it applies only to the tasks of workload, and there are none";
 
-/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at any time during the run.
+/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at any time
+/// during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
     additions: &'a Additions,
@@ -117,7 +123,8 @@ struct Context<'a> {
     steps: Vec<(StepPath, &'a Input)>,
     /// Every policy that is active at some time.
     policy_uses: Vec<policies::PolicyUse<'a>>,
-    /// Whether any tasks go through the queue discipline and the balancer. Tasks of batch jobs do not.
+    /// Whether any tasks go through the queue discipline and the balancer. Tasks of batch jobs do
+    /// not.
     has_tasks: bool,
     has_io: bool,
     has_clients: bool,

@@ -1,4 +1,5 @@
-//! The policies of a scenario. The key `detect` has two forms, which [`Policies`] stores in two fields.
+//! The policies of a scenario. The key `detect` has two forms, which [`Policies`] stores in two
+//! fields.
 
 use super::{Binding, Client, Detect, Input};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
@@ -29,7 +30,8 @@ macro_rules! policies {
             $($(#[doc = $doc])+ pub $field: $kind,)+
             /// The failure detector, if the key `detect` gives a heartbeat and a timeout.
             pub detect: Option<Detect>,
-            /// The failure detector, if the key `detect` gives a detector policy. It takes precedence over the field `detect`.
+            /// The failure detector, if the key `detect` gives a detector policy. It takes
+            /// precedence over the field `detect`.
             pub detector: Option<DetectPolicy>,
             $($(#[doc = $later_doc])+ pub $later: $later_kind,)+
         }
@@ -40,11 +42,13 @@ macro_rules! policies {
         #[serde(deny_unknown_fields, default, rename = "Policies")]
         pub(super) struct Written {
             $($(#[doc = $doc])+ $(#[serde(skip_serializing_if = $skip)])? $field: $kind,)+
-            /// Failure detector: `heartbeat` and `timeout`, or a detector policy. Default: failures are not detected.
+            /// Failure detector: `heartbeat` and `timeout`, or a detector policy. Default: failures
+            /// are not detected.
             #[serde(skip_serializing_if = "Option::is_none")]
             detect: Option<DetectSpec>,
             $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip)] $later: $later_kind,)+
-            /// Script that recommends the replicas of each service in `autoscale.services`. Default: the rule of its metric.
+            /// Script that recommends the replicas of each service in `autoscale.services`.
+            /// Default: the rule of its metric.
             #[serde(skip_serializing_if = "Option::is_none")]
             autoscaler: Option<Policy<AutoscalerFamily>>,
         }
@@ -74,20 +78,21 @@ macro_rules! policies {
 }
 
 policies! {
-    /// Binding: whether a task is assigned to a node on arrival (`early`) or when a node has capacity (`late`).
+    /// Binding: whether a task is assigned to a node on arrival (`early`) or when a node has
+    /// capacity (`late`).
     binding: Binding;
     /// Queue discipline: the order in which waiting tasks run.
     queue: QueuePolicy;
     /// Load balancer, which picks the node for a task.
     balance: BalancePolicy;
-    /// Placement policy, which matches waiting tasks to nodes with free capacity; all but `balancer` need late binding.
-    /// Default `balancer`.
+    /// Placement policy, which matches waiting tasks to nodes with free capacity; all but
+    /// `balancer` need late binding. Default `balancer`.
     place: PlacePolicy, unless "is_left_to_the_balancer";
     /// Predictor of a task's work, for the policies that depend on it. Default `exact`.
     predict: PredictPolicy, unless "is_exact";
     detect
-    /// Maximum number of waiting tasks per queue; further tasks are rejected. With 0, a task runs at once or is
-    /// rejected. Default: no limit.
+    /// Maximum number of waiting tasks per queue; further tasks are rejected. With 0, a task runs
+    /// at once or is rejected. Default: no limit.
     queue_limit: Option<u32>, unless "Option::is_none";
     /// Client timeouts, deadlines and cancellation. Default: clients wait without limit.
     client: Option<Client>, unless "Option::is_none";
@@ -227,7 +232,8 @@ impl<'de> Deserialize<'de> for DetectSpec {
 
 struct FirstKey;
 
-/// The keys that a `detect` map may start with: the two fields of `Detect`, then all detector policies.
+/// The keys that a `detect` map may start with: the two fields of `Detect`, then all detector
+/// policies.
 const FIRST_KEYS: [&str; 2 + Detection::TABLE.len()] = {
     let mut keys = ["timeout"; 2 + Detection::TABLE.len()];
     let mut index = 2;

@@ -1,6 +1,9 @@
-//! Parsing of scenarios. The result is a scenario, or one error with its position and what was expected.
+//! Parsing of scenarios. The result is a scenario, or one error with its position and what was
+//! expected.
 //!
-//! The text is parsed into a tree with source positions. Overrides are applied to the tree, which is then deserialised and validated ([`Scenario::check`]). Every error has a path, which the tree maps to a line and column.
+//! The text is parsed into a tree with source positions. Overrides are applied to the tree, which
+//! is then deserialised and validated ([`Scenario::check`]). Every error has a path, which the tree
+//! maps to a line and column.
 
 use super::config::tree::ROOT;
 use super::repair::{escape_json, repair_yaml};
@@ -21,7 +24,8 @@ pub struct ScenarioError {
     pub line: u32,
     /// The column in characters, from 1. It is 0 if `line` is 0.
     pub column: u32,
-    /// Path of the invalid setting, such as `policies.queue`. Empty if the error concerns the whole text.
+    /// Path of the invalid setting, such as `policies.queue`. Empty if the error concerns the whole
+    /// text.
     pub path: String,
     /// Description of the problem and of what was expected.
     pub message: String,
@@ -57,7 +61,8 @@ impl From<ReadError> for ScenarioError {
 }
 
 impl Scenario {
-    /// Reads and checks a scenario in YAML or JSON. It refuses the keys that only [`RunConfig`] has.
+    /// Reads and checks a scenario in YAML or JSON. It refuses the keys that only [`RunConfig`]
+    /// has.
     ///
     /// ```
     /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -67,7 +72,8 @@ impl Scenario {
     /// ```
     ///
     /// # Errors
-    /// Returns an error for the first problem, with its line, column and path, and what was expected.
+    /// Returns an error for the first problem, with its line, column and path, and what was
+    /// expected.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         Self::parse_with(text, &[])
     }
@@ -81,16 +87,19 @@ impl Scenario {
             .map(|config| config.scenario)
     }
 
-    /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as `nodes.0.count` and a YAML value.
+    /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as
+    /// `nodes.0.count` and a YAML value.
     ///
     /// # Errors
-    /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
+    /// Returns an error if the text or an override is invalid. An error in an override has a path
+    /// but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::Released)
             .map(|config| config.scenario)
     }
 
-    /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
+    /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than
+    /// [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released)
@@ -100,15 +109,18 @@ impl Scenario {
     /// Returns a copy of this scenario with `overrides` applied, as in [`Scenario::parse_with`].
     ///
     /// # Errors
-    /// Returns an error if an override or the resulting scenario is invalid. The error has a path but no line.
+    /// Returns an error if an override or the resulting scenario is invalid. The error has a path
+    /// but no line.
     pub fn with(&self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         self.clone().changed(overrides)
     }
 
-    /// Applies `overrides` like [`Scenario::with`], but consumes the scenario. Its task lists, which may have millions of entries, are not copied unless an override targets `workload`.
+    /// Applies `overrides` like [`Scenario::with`], but consumes the scenario. Its task lists,
+    /// which may have millions of entries, are not copied unless an override targets `workload`.
     ///
     /// # Errors
-    /// Returns an error if an override or the resulting scenario is invalid. The error has a path but no line.
+    /// Returns an error if an override or the resulting scenario is invalid. The error has a path
+    /// but no line.
     pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         apply_overrides(self.into(), overrides, Keys::Released).map(|config| config.scenario)
     }
@@ -118,20 +130,24 @@ impl RunConfig {
     /// Reads and checks a scenario file in YAML or JSON.
     ///
     /// # Errors
-    /// Returns an error for the first problem, with its line, column and path, and what was expected.
+    /// Returns an error for the first problem, with its line, column and path, and what was
+    /// expected.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         Self::parse_with(text, &[])
     }
 
-    /// Parses a scenario file like [`RunConfig::parse`], applying `overrides`: pairs of a path and a YAML value.
+    /// Parses a scenario file like [`RunConfig::parse`], applying `overrides`: pairs of a path and
+    /// a YAML value.
     ///
     /// # Errors
-    /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
+    /// Returns an error if the text or an override is invalid. An error in an override has a path
+    /// but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::All)
     }
 
-    /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
+    /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than
+    /// [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::All)
@@ -148,7 +164,8 @@ impl RunConfig {
     /// Returns this configuration with `overrides` applied, as in [`Scenario::changed`].
     ///
     /// # Errors
-    /// Returns an error if an override or the resulting configuration is invalid. The error has a path but no line.
+    /// Returns an error if an override or the resulting configuration is invalid. The error has a
+    /// path but no line.
     pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         apply_overrides(self, overrides, Keys::All)
     }
@@ -253,7 +270,8 @@ pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Scenar
     Ok(T::deserialize(Reader(&parse_tree(&repair_yaml(text))?))?)
 }
 
-/// Deserialises `text` with `overrides` applied, and validates it with `check`. A problem is reported with its position in `text`.
+/// Deserialises `text` with `overrides` applied, and validates it with `check`. A problem is
+/// reported with its position in `text`.
 #[doc(hidden)]
 pub fn read_checked<T: serde::de::DeserializeOwned>(
     text: &str,
@@ -283,7 +301,8 @@ fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     Ok(yaml::parse(text)?)
 }
 
-/// Migrates a tree to the current format version. Only version 1 exists so far, so this only checks the version.
+/// Migrates a tree to the current format version. Only version 1 exists so far, so this only checks
+/// the version.
 fn migrate(root: &Node) -> Result<(), ReadError> {
     if !matches!(root.value, Value::Map(_)) {
         return Err(ReadError::at(
@@ -336,7 +355,8 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
     let mut current = root;
     while !rest.is_empty() {
         if !matches!(current.value, Value::Map(_) | Value::List(_)) {
-            // Replace a scalar with a map, as when `policies.queue.round_robin.quantum` overrides `policies.queue: fcfs`.
+            // Replace a scalar with a map, as when `policies.queue.round_robin.quantum` overrides
+            // `policies.queue: fcfs`.
             current.value = Value::Map(Vec::new());
         }
         let step = current.split_path(rest);
@@ -376,7 +396,8 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
     Ok(())
 }
 
-/// Clears the source positions in an override's value, because they do not refer to the scenario's text.
+/// Clears the source positions in an override's value, because they do not refer to the scenario's
+/// text.
 fn clear_positions(node: &mut Node) {
     node.mark = Mark::default();
     match &mut node.value {

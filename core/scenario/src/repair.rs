@@ -1,6 +1,10 @@
-//! Repair of pasted YAML: tab indentation, no-break spaces, a surrounding Markdown code fence, and JavaScript-style comments in JSON.
+//! Repair of pasted YAML: tab indentation, no-break spaces, a surrounding Markdown code fence, and
+//! JavaScript-style comments in JSON.
 //!
-//! These repairs apply only to text that is not valid YAML, and they preserve line numbers. Nesting is unambiguous if, of every two adjacent lines, one's indentation is a prefix of the other's. Each tab then becomes two spaces, the width of a list's `- `. If the nesting would depend on the tab width, the tabs stay and the parser reports their position.
+//! These repairs apply only to text that is not valid YAML, and they preserve line numbers. Nesting
+//! is unambiguous if, of every two adjacent lines, one's indentation is a prefix of the other's.
+//! Each tab then becomes two spaces, the width of a list's `- `. If the nesting would depend on the
+//! tab width, the tabs stay and the parser reports their position.
 
 use std::borrow::Cow;
 use switchyard_base::yaml;

@@ -16,10 +16,11 @@ pub struct Client {
     /// Deadline of a request across all its attempts. Default: no deadline.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deadline: Option<Duration>,
-    /// Deadline propagation: whether each attempt carries its remaining time, so that every layer stops or skips the
-    /// work when it is over.
+    /// Deadline propagation: whether each attempt carries its remaining time, so that every layer
+    /// stops or skips the work when it is over.
     pub propagate: bool,
-    /// Cancellation: whether the client sends a message to cancel each attempt that it stops waiting for.
+    /// Cancellation: whether the client sends a message to cancel each attempt that it stops
+    /// waiting for.
     pub cancel: bool,
 }
 
@@ -28,14 +29,16 @@ pub struct Client {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Errors {
-    /// Error rate: the share of attempts that fail, from 0 to 1. In a call chain it applies to the last layer.
+    /// Error rate: the share of attempts that fail, from 0 to 1. In a call chain it applies to the
+    /// last layer.
     pub rate: f64,
-    /// Error rates from 0 to 1 by worker, group, label or region. They apply to the workers that exist when they are set. A
-    /// rate under the name of a worker comes first, and otherwise the highest applies. Default: `rate` on every worker.
+    /// Error rates from 0 to 1 by worker, group, label or region. They apply to the workers that
+    /// exist when they are set. A rate under the name of a worker comes first, and otherwise the
+    /// highest applies. Default: `rate` on every worker.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub nodes: BTreeMap<String, f64>,
-    /// Overload threshold: an attempt fails if at least this many tasks are waiting behind it when it starts.
-    /// Default: no threshold.
+    /// Overload threshold: an attempt fails if at least this many tasks are waiting behind it when
+    /// it starts. Default: no threshold.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub overload: Option<u32>,
     /// Fail fast: whether an attempt fails before doing its work instead of after it.
@@ -63,10 +66,12 @@ pub struct AlarmRule {
     pub name: String,
     /// Metric to watch.
     pub metric: AlarmMetric,
-    /// Upper threshold, in the metric's unit: the condition holds while the metric is above it. Default: none.
+    /// Upper threshold, in the metric's unit: the condition holds while the metric is above it.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub above: Option<f64>,
-    /// Lower threshold, in the metric's unit: the condition holds while the metric is below it. Default: none.
+    /// Lower threshold, in the metric's unit: the condition holds while the metric is below it.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub below: Option<f64>,
     /// Window of rates and ratios; the rule is evaluated 60 times per window. Default 1 minute.
@@ -75,11 +80,12 @@ pub struct AlarmRule {
     /// Time for which the condition must hold before the alert fires.
     #[serde(default, rename = "for")]
     pub lasting: Duration,
-    /// Service level objective: the share of requests that should succeed, such as 0.999. Required for `burn_rate`, and
-    /// allowed for no other metric. Default: none.
+    /// Service level objective: the share of requests that should succeed, such as 0.999. Required
+    /// for `burn_rate`, and allowed for no other metric. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub objective: Option<f64>,
-    /// Script steps to run each time the alert fires; their `at` counts from the firing. Default: none.
+    /// Script steps to run each time the alert fires; their `at` counts from the firing. Default:
+    /// none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub then: Vec<Step>,
 }
@@ -101,13 +107,13 @@ pub enum AlarmMetric {
     Amplification,
     /// Mean response time, in seconds.
     Latency,
-    /// Burn rate: the error ratio divided by the error budget, 1 - `objective`. It is the smaller of the values over
-    /// the window and over its last twelfth.
+    /// Burn rate: the error ratio divided by the error budget, 1 - `objective`. It is the smaller
+    /// of the values over the window and over its last twelfth.
     BurnRate,
 }
 
-/// Redundancy model: the workers are units of one service, with exponentially distributed times to failure and repair.
-/// Units beyond `needed` are spares.
+/// Redundancy model: the workers are units of one service, with exponentially distributed times to
+/// failure and repair. Units beyond `needed` are spares.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -121,12 +127,12 @@ pub struct Redundancy {
     /// Number of repair crews, each of which repairs 1 unit at a time. Default 1.
     #[serde(default = "super::one_u32")]
     pub crews: u32,
-    /// Share of a unit's failures that have a common cause, from 0 to 1: they take down all units until one repair is
-    /// done. Default 0.
+    /// Share of a unit's failures that have a common cause, from 0 to 1: they take down all units
+    /// until one repair is done. Default 0.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     pub common_cause: f64,
-    /// Mean time to failure of each zone, the workers with the same label `zone`; one repair restores it.
-    /// Default: zones never fail.
+    /// Mean time to failure of each zone, the workers with the same label `zone`; one repair
+    /// restores it. Default: zones never fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone_mttf: Option<Duration>,
     /// Mean time to failure of each region; one repair restores it. Default: regions never fail.
@@ -158,7 +164,8 @@ impl Source {
 }
 
 impl Scenario {
-    /// Returns whether the run has clients from the start. Each task is then one attempt by a client that waits for a response.
+    /// Returns whether the run has clients from the start. Each task is then one attempt by a
+    /// client that waits for a response.
     pub fn has_clients(&self) -> bool {
         self.policies.has_clients()
             || self.errors.is_some()
@@ -166,7 +173,8 @@ impl Scenario {
             || self.alarms.iter().any(AlarmRule::counts_requests)
     }
 
-    /// Returns whether the scenario has a detector policy, healing rules, alarms or redundancy, all of which schedule events until the run ends.
+    /// Returns whether the scenario has a detector policy, healing rules, alarms or redundancy, all
+    /// of which schedule events until the run ends.
     pub fn is_supervised(&self) -> bool {
         self.policies.detector.is_some()
             || self.redundancy.is_some()

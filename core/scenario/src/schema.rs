@@ -1,4 +1,5 @@
-//! The JSON Schema of scenarios, for editors and other programs. It is derived from the types, except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
+//! The JSON Schema of scenarios, for editors and other programs. It is derived from the types,
+//! except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
 
 use super::{
     Additions, Call, Distribution, EvictionDelay, Image, Input, Portion, RunConfig, Scenario,
@@ -25,7 +26,8 @@ impl JsonSchema for RunConfig {
         Scenario::schema_name()
     }
 
-    /// Returns the schema of `Scenario`, extended at each level with the properties of its additions.
+    /// Returns the schema of `Scenario`, extended at each level with the properties of its
+    /// additions.
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let mut schema = Scenario::json_schema(generator);
         add_properties(schema.get_mut("properties"), &Additions::json_schema(generator));
@@ -44,13 +46,15 @@ fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
     );
 }
 
-/// Returns the schema of a source's `calls`: a single class name (the released form), or a list of calls.
+/// Returns the schema of a source's `calls`: a single class name (the released form), or a list of
+/// calls.
 pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
     let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
     json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
 }
 
-/// Returns the schema of a source's `service`: a `Distribution` (the released form), or a `ServiceTime`.
+/// Returns the schema of a source's `service`: a `Distribution` (the released form), or a
+/// `ServiceTime`.
 pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
     let forms =
         [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];

@@ -22,7 +22,9 @@ impl Policies {
         Role::ALL.into_iter().any(|role| self.script(role).is_some())
     }
 
-    /// Installs `script` as the policy for `role`. A placement script also enables late binding, and a balancer script also resets the placement policy so that the balancer chooses the nodes.
+    /// Installs `script` as the policy for `role`. A placement script also enables late binding,
+    /// and a balancer script also resets the placement policy so that the balancer chooses the
+    /// nodes.
     pub fn set_script(&mut self, role: Role, script: Script) {
         fn scripted<F: Family>(script: Script) -> Policy<F> {
             Policy::scripted(script).expect("the family of a role takes scripts")
@@ -39,7 +41,8 @@ impl Policies {
         }
     }
 
-    /// Returns the extra setting that [`Self::set_script`] changes for `role`, as a path and value for overriding a file.
+    /// Returns the extra setting that [`Self::set_script`] changes for `role`, as a path and value
+    /// for overriding a file.
     #[doc(hidden)]
     pub fn script_override(role: Role) -> Option<(&'static str, &'static str)> {
         Prerequisite::for_role(role).map(|prerequisite| prerequisite.as_override)
@@ -69,7 +72,8 @@ impl Prerequisite {
 }
 
 impl Input {
-    /// Returns the role whose policy this input replaces, and the new policy's script if it has one.
+    /// Returns the role whose policy this input replaces, and the new policy's script if it has
+    /// one.
     #[doc(hidden)]
     pub fn replaced_role(&self) -> Option<(Role, Option<&Script>)> {
         match self {
@@ -88,7 +92,8 @@ impl Input {
 }
 
 impl Scenario {
-    /// Returns a copy of the scenario that uses `script` for `role` during the whole run. The expectations are removed, because they describe the original policies.
+    /// Returns a copy of the scenario that uses `script` for `role` during the whole run. The
+    /// expectations are removed, because they describe the original policies.
     #[must_use]
     pub fn scripted(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
@@ -130,7 +135,8 @@ impl Scenario {
         self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
     }
 
-    /// Returns the scripts in `policies`, in the sources and in `steps`, each with the path that activates it and its role.
+    /// Returns the scripts in `policies`, in the sources and in `steps`, each with the path that
+    /// activates it and its role.
     pub(super) fn scripts_under<'a>(
         &'a self,
         policies: &'a Policies,

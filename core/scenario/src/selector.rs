@@ -1,4 +1,5 @@
-//! Selectors: several nodes where a name is expected, by a label (`zone=a`), a group (`web`) or a region (`eu`).
+//! Selectors: several nodes where a name is expected, by a label (`zone=a`), a group (`web`) or a
+//! region (`eu`).
 //!
 //! The name of a node always means that node, so callers look for one first.
 
@@ -27,7 +28,8 @@ pub enum Selector<'a> {
 #[doc(hidden)]
 pub struct NodeGroup {
     name: Option<String>,
-    /// The numbered name, such as `web1`, for a group of one node. It keeps a fault on the first node valid for every `count`.
+    /// The numbered name, such as `web1`, for a group of one node. It keeps a fault on the first
+    /// node valid for every `count`.
     alias: Option<String>,
 }
 
@@ -47,7 +49,8 @@ impl NodeGroup {
 }
 
 impl<'a> Selector<'a> {
-    /// Parses a selector. Returns `None` for control node names and reserved words such as `leader` and `gateway`.
+    /// Parses a selector. Returns `None` for control node names and reserved words such as `leader`
+    /// and `gateway`.
     pub fn parse(text: &'a str) -> Option<Self> {
         let is_control =
             text.strip_prefix('n').is_some_and(|number| number.parse::<usize>().is_ok());
@@ -67,7 +70,8 @@ impl<'a> Selector<'a> {
         self.matches_with(group, &|key| labels.get(key).map(String::as_str))
     }
 
-    /// Returns whether the selector matches worker `name` of `spec`, including the labels implied by its name and region.
+    /// Returns whether the selector matches worker `name` of `spec`, including the labels implied
+    /// by its name and region.
     pub fn matches_node(self, name: &str, spec: &NodeSpec) -> bool {
         self.matches_with(&NodeGroup::from_spec(spec), &|key| match (spec.labels.get(key), key) {
             (Some(value), _) => Some(value),
@@ -103,7 +107,8 @@ impl<'a> Selector<'a> {
 }
 
 impl Scenario {
-    /// Returns the indices of the initial workers that the names or selectors in `texts` refer to. `names` must be [`Scenario::node_names`].
+    /// Returns the indices of the initial workers that the names or selectors in `texts` refer to.
+    /// `names` must be [`Scenario::node_names`].
     ///
     /// # Errors
     /// Returns the first of `texts` that matches no worker, if there is one.
@@ -133,7 +138,8 @@ impl Scenario {
 }
 
 impl Input {
-    /// Returns the node name in this input if `is_selector` accepts it. Only inputs that apply to one node at a time have such a name.
+    /// Returns the node name in this input if `is_selector` accepts it. Only inputs that apply to
+    /// one node at a time have such a name.
     #[doc(hidden)]
     pub fn selector_mut(&mut self, is_selector: &dyn Fn(&str) -> bool) -> Option<&mut String> {
         let name = match self {
@@ -161,7 +167,8 @@ impl Input {
         is_selector(name).then_some(name)
     }
 
-    /// Returns whether the input is a fault that applies in the same way to control nodes and workers.
+    /// Returns whether the input is a fault that applies in the same way to control nodes and
+    /// workers.
     #[doc(hidden)]
     pub fn applies_to_any_node(&self) -> bool {
         matches!(self, Self::Crash(_) | Self::Restart(_) | Self::Pause(_) | Self::Resume(_))

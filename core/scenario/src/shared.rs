@@ -4,7 +4,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// A value behind a shared pointer, which serialises as the value itself. It keeps the containing struct small and cheap to clone.
+/// A value behind a shared pointer, which serialises as the value itself. It keeps the containing
+/// struct small and cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Shared<T>(Arc<T>);
 

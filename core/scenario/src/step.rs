@@ -19,7 +19,8 @@ use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::standby::StandbyPolicy;
 
-/// The deserialised form of a step, with one field for each variant of [`Input`], so that each error has its exact position.
+/// The deserialised form of a step, with one field for each variant of [`Input`], so that each
+/// error has its exact position.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Fields {

@@ -18,7 +18,8 @@ impl Scenario {
     }
 }
 
-/// Serialises `data` as YAML. It is first written as JSON, which is valid YAML, and then parsed into the tree to format.
+/// Serialises `data` as YAML. It is first written as JSON, which is valid YAML, and then parsed
+/// into the tree to format.
 #[doc(hidden)]
 pub fn to_yaml(data: &impl Serialize) -> String {
     let json = serde_json::to_string(data).expect("scenarios have text keys and finite numbers");
@@ -100,7 +101,8 @@ fn write_block(out: &mut String, indent: usize, node: &Node) {
     }
 }
 
-/// Returns `node` formatted on one line if it is a leaf, or if it is simple and fits after `column`.
+/// Returns `node` formatted on one line if it is a leaf, or if it is simple and fits after
+/// `column`.
 fn in_one_line(node: &Node, column: usize) -> Option<String> {
     if is_leaf(node) {
         return Some(format_flow_style(node));
@@ -120,7 +122,8 @@ fn is_leaf(node: &Node) -> bool {
     }
 }
 
-/// Returns whether `node` may be written on one line: a map of leaves, a single-entry map with a simple value such as `{round_robin: {quantum: 1s}}`, or a list of leaves that are not strings.
+/// Returns whether `node` may be written on one line: a map of leaves, a single-entry map with a
+/// simple value such as `{round_robin: {quantum: 1s}}`, or a list of leaves that are not strings.
 fn is_simple(node: &Node) -> bool {
     match &node.value {
         Value::Map(pairs) if pairs.len() == 1 => {
@@ -154,7 +157,8 @@ fn format_flow_style(node: &Node) -> String {
     }
 }
 
-/// Returns the shortest text that parses back to the same bits. Whole numbers have no decimal point.
+/// Returns the shortest text that parses back to the same bits. Whole numbers have no decimal
+/// point.
 fn format_float(value: f64) -> String {
     let text = format!("{value:?}");
     match text.strip_suffix(".0") {
@@ -163,7 +167,8 @@ fn format_float(value: f64) -> String {
     }
 }
 
-/// Returns `value` unquoted if YAML can only read it as that string, and otherwise double-quoted as in JSON.
+/// Returns `value` unquoted if YAML can only read it as that string, and otherwise double-quoted as
+/// in JSON.
 fn format_string(value: &str) -> String {
     let is_safe = |c: char| c.is_alphanumeric() || "_-./()+' ".contains(c);
     let can_omit_quotes = value.starts_with(|c: char| c.is_ascii_alphanumeric())

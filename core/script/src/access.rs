@@ -1,6 +1,8 @@
-//! Finds the uses of a script's state variables that touch single entries, such as `seen[name] = now` or `recent.len()`.
+//! Finds the uses of a script's state variables that touch single entries, such as
+//! `seen[name] = now` or `recent.len()`.
 //!
-//! The analysis works on the syntax tree. Any other use loads the whole variable, which is always correct but takes linear time.
+//! The analysis works on the syntax tree. Any other use loads the whole variable, which is always
+//! correct but takes linear time.
 
 use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
 use std::collections::BTreeMap;
@@ -58,7 +60,8 @@ pub fn find(ast: &AST, state: &[String]) -> Accesses {
     accesses
 }
 
-/// Returns the variable whose access begins when `node` starts to run. Rhai reports no start event for the target of an assignment, so the statement is used instead.
+/// Returns the variable whose access begins when `node` starts to run. Rhai reports no start event
+/// for the target of an assignment, so the statement is used instead.
 pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
     let expression = match node {
         ASTNode::Expr(expression) => expression,
@@ -72,7 +75,8 @@ pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
     }
 }
 
-/// Returns how `variable` is accessed, or `None` if it must be loaded whole. `script_functions` names the script's functions, which shadow Rhai's.
+/// Returns how `variable` is accessed, or `None` if it must be loaded whole. `script_functions`
+/// names the script's functions, which shadow Rhai's.
 fn classify(
     variable: &Expr,
     name: &str,
@@ -160,7 +164,8 @@ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
     }
 }
 
-/// Returns whether `operand` can be evaluated in the middle of an access: it neither uses the variable `name` nor breaks out of a loop.
+/// Returns whether `operand` can be evaluated in the middle of an access: it neither uses the
+/// variable `name` nor breaks out of a loop.
 fn is_independent(operand: &Expr, name: &str) -> bool {
     operand.walk(&mut Vec::new(), &mut |path: &[ASTNode]| match path.last() {
         Some(ASTNode::Expr(Expr::Variable(identifier, ..))) => identifier.1 != name,

@@ -1,9 +1,11 @@
-//! Caches script states when the interpreter runs as a separate program, so that the caller need not send the state with each call.
+//! Caches script states when the interpreter runs as a separate program, so that the caller need
+//! not send the state with each call.
 
 use std::collections::BTreeMap;
 use switchyard_base::interpreter::State;
 
-/// The maximum total number of entries in cached states. States of finished runs are never requested again, and are dropped when the cache is full.
+/// The maximum total number of entries in cached states. States of finished runs are never
+/// requested again, and are dropped when the cache is full.
 const ENTRIES_MAX: u64 = 300_000;
 
 /// Script states, keyed by version. An eviction costs time but never changes a result.

@@ -1,4 +1,5 @@
-//! The context of the current script call, which Rhai's callbacks and the built-in functions read and modify.
+//! The context of the current script call, which Rhai's callbacks and the built-in functions read
+//! and modify.
 
 use crate::access::Accesses;
 use crate::store::Store;
@@ -27,7 +28,8 @@ pub struct Context {
     /// The declarations collected so far. `Some` only while top-level code runs.
     pub top_level: Option<TopLevel>,
     pub store: Store,
-    /// The printed lines. One more than `PRINTED_MAX` is kept, so that the caller can detect truncation.
+    /// The printed lines. One more than `PRINTED_MAX` is kept, so that the caller can detect
+    /// truncation.
     pub printed: Vec<String>,
 }
 
@@ -41,7 +43,8 @@ impl Context {
         }
     }
 
-    /// Refunds operations that Rhai counts for a call on a `StateProxy` but not for the same use of a plain list or map.
+    /// Refunds operations that Rhai counts for a call on a `StateProxy` but not for the same use of
+    /// a plain list or map.
     pub fn refund(&mut self, operations: u64) {
         self.operations_spent = self.operations_spent.saturating_sub(operations);
     }

@@ -77,12 +77,15 @@ fn datum(value: &Dynamic) -> Option<Datum> {
     }
 }
 
-/// Returns the number of extra operations to charge for a use of `value`, or `None` if it nests too deeply. Rhai counts the copy of a long list as one operation, which would bound neither time nor memory.
+/// Returns the number of extra operations to charge for a use of `value`, or `None` if it nests too
+/// deeply. Rhai counts the copy of a long list as one operation, which would bound neither time nor
+/// memory.
 pub fn copy_cost(value: &Dynamic) -> Option<u64> {
     entry_count(value, DEPTH_MAX).map(|entries| entries / ENTRIES_PER_OPERATION)
 }
 
-/// Returns whether `value` would exceed the depth limit if stored inside `parents` nested lists and maps.
+/// Returns whether `value` would exceed the depth limit if stored inside `parents` nested lists and
+/// maps.
 pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
     DEPTH_MAX.checked_sub(parents).and_then(|depth| entry_count(value, depth)).is_none()
 }

@@ -1,4 +1,5 @@
-//! Configures the Rhai engine with resource limits, and disables features that could bypass them or differ between hosts.
+//! Configures the Rhai engine with resource limits, and disables features that could bypass them or
+//! differ between hosts.
 
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use crate::faults::{NESTED_TOO_DEEPLY, to_rhai_error};
@@ -8,7 +9,8 @@ use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Dynamic, Engine, EvalAltResult, Scope};
 use switchyard_base::interpreter::Fault;
 
-/// Disabled symbols. `this` and `curry` access values without being charged for their size, `**` uses the host's `powf`, and `try` could swallow an error that must stop the script.
+/// Disabled symbols. `this` and `curry` access values without being charged for their size, `**`
+/// uses the host's `powf`, and `try` could swallow an error that must stop the script.
 const DISABLED: [&str; 7] = ["this", "curry", "eval", "Fn", "try", "**", "**="];
 
 #[expect(
@@ -83,7 +85,8 @@ fn announce(node: ASTNode, scope: &mut Scope) {
     }
 }
 
-/// Replaces a `StateProxy` with the variable's full value for the rest of the call, if the proxy cannot handle this use.
+/// Replaces a `StateProxy` with the variable's full value for the rest of the call, if the proxy
+/// cannot handle this use.
 fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     let Some(variable) = variable else { return Ok(()) };
     let loaded = variable
@@ -95,7 +98,8 @@ fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     Ok(())
 }
 
-/// Charges the copying cost of a variable, and returns the top-level constant `name` if there is no such local variable.
+/// Charges the copying cost of a variable, and returns the top-level constant `name` if there is no
+/// such local variable.
 fn use_variable(
     name: &str,
     local: Option<&Dynamic>,

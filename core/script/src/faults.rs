@@ -1,4 +1,5 @@
-//! Converts Rhai's errors to readable messages with a line number and a suggested fix. Most users know Python, so Python syntax gets a hint.
+//! Converts Rhai's errors to readable messages with a line number and a suggested fix. Most users
+//! know Python, so Python syntax gets a hint.
 
 use crate::context::Context;
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
@@ -119,7 +120,8 @@ impl Source<'_> {
         fault
     }
 
-    /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token, which is usually on a later line.
+    /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token,
+    /// which is usually on a later line.
     fn missing_semicolon(&self, position: Position) -> Fault {
         let mut fault =
             with_position(position, Fault::new(0, format!("{:?} is missing here", ";")));
@@ -229,7 +231,8 @@ impl Source<'_> {
         with_position(if has_position { error.position() } else { context.position }, fault)
     }
 
-    /// Reports an unknown function or wrong argument types. `signature` has the form `name (type, type)`.
+    /// Reports an unknown function or wrong argument types. `signature` has the form
+    /// `name (type, type)`.
     fn no_function(&self, signature: &str) -> Fault {
         let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
         if name == "^" {

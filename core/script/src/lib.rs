@@ -1,6 +1,9 @@
-//! The interpreter for scripted policies: Rhai with resource limits and identical results on every host.
+//! The interpreter for scripted policies: Rhai with resource limits and identical results on every
+//! host.
 //!
-//! This crate must not depend on what a script is used for. A script is untrusted input and has no access to clocks, files, the network or modules. Its random numbers come from the seed of the call, and its mathematics from `libm`.
+//! This crate must not depend on what a script is used for. A script is untrusted input and has no
+//! access to clocks, files, the network or modules. Its random numbers come from the seed of the
+//! call, and its mathematics from `libm`.
 //!
 //! | module | purpose |
 //! | --- | --- |
@@ -31,7 +34,8 @@ use std::cell::RefCell;
 use switchyard_base::interpreter::remote::{Answer, Message};
 use switchyard_base::interpreter::{self, Reply, Request, State};
 
-/// The number of compiled scripts cached per thread, enough for all runs of a side-by-side comparison.
+/// The number of compiled scripts cached per thread, enough for all runs of a side-by-side
+/// comparison.
 const PROGRAMS_MAX: usize = 32;
 
 thread_local! {
@@ -71,7 +75,8 @@ pub fn serve_remote(Message { mut request, version, variables, next }: Message<'
     Answer::Reply(reply)
 }
 
-/// Compiles the script unless it is cached, and handles the request. If `use_initial_state` is set, the script's initial state replaces the state in the call.
+/// Compiles the script unless it is cached, and handles the request. If `use_initial_state` is set,
+/// the script's initial state replaces the state in the call.
 fn answer(Request { source, params, call }: Request<'_>, use_initial_state: bool) -> Reply {
     let run = |engine: &mut rhai::Engine, programs: &mut Vec<Program>| {
         match programs.iter().position(|program| program.is_compiled_from(source, &params)) {

@@ -1,4 +1,5 @@
-//! A compiled script. The top-level code runs once: its `const` declarations become constants and parameters, and its `let` declarations the initial state.
+//! A compiled script. The top-level code runs once: its `const` declarations become constants and
+//! parameters, and its `let` declarations the initial state.
 
 use crate::access;
 use crate::context::{self, Context, ProgramTables, TopLevel};
@@ -103,7 +104,8 @@ impl Program {
         // Rhai lists functions in the order of their hashes, which differ between hosts.
         functions
             .sort_by(|a, b| (a.line, &a.name, a.arguments).cmp(&(b.line, &b.name, b.arguments)));
-        // Now that the top-level names are known, a misspelt one is found even on a line that never runs.
+        // Now that the top-level names are known, a misspelt one is found even on a line that never
+        // runs.
         engine
             .set_strict_variables(true)
             .compile_with_scope(&scope, code)

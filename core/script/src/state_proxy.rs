@@ -1,6 +1,10 @@
-//! `StateProxy`, a handle that Rhai holds instead of a script's state variable or one of its entries.
+//! `StateProxy`, a handle that Rhai holds instead of a script's state variable or one of its
+//! entries.
 //!
-//! Rhai measures or copies a whole list or map at each method call, but not a value of a custom type. A proxy has the indexers and methods of lists and maps, with the same results and errors, and operates directly on the store. A proxy never outlives its expression: the [`Access`] determines after which key a real value is returned.
+//! Rhai measures or copies a whole list or map at each method call, but not a value of a custom
+//! type. A proxy has the indexers and methods of lists and maps, with the same results and errors,
+//! and operates directly on the store. A proxy never outlives its expression: the [`Access`]
+//! determines after which key a real value is returned.
 
 use crate::access::{Access, Action, METHODS};
 use crate::context::{self, Context};
@@ -141,7 +145,8 @@ fn get(
     }
 }
 
-/// Implements `proxy[key] = value`. Rhai also calls this to write back the receiver of a method call, whether or not it changed.
+/// Implements `proxy[key] = value`. Rhai also calls this to write back the receiver of a method
+/// call, whether or not it changed.
 fn set(
     engine: &Engine,
     context: &mut Context,
@@ -182,7 +187,8 @@ fn call(
         read(context, &proxy.path, 1)
     })?;
     let mut call_arguments: Vec<_> = std::iter::once(&mut copy).chain(arguments).collect();
-    // If `+=` is not defined, Rhai would fall back to `+` on the proxy and name the proxy's type in the error.
+    // If `+=` is not defined, Rhai would fall back to `+` on the proxy and name the proxy's type in
+    // the error.
     cx.call_native_fn_raw(method.trim_end_matches('='), true, &mut call_arguments)
 }
 
@@ -296,12 +302,14 @@ fn remove(
     Ok(context.store.edit(proxy.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, to_dynamic))
 }
 
-/// Returns the cost in operations of inserting or removing at `index`. The shorter side of the list moves.
+/// Returns the cost in operations of inserting or removing at `index`. The shorter side of the list
+/// moves.
 fn shift_cost(len: usize, index: usize) -> u64 {
     index.min(len - index) as u64 / ENTRIES_PER_OPERATION
 }
 
-/// Returns a copy of the value at `path`, or `()` if there is none, and charges for `copies` copies.
+/// Returns a copy of the value at `path`, or `()` if there is none, and charges for `copies`
+/// copies.
 fn read(context: &mut Context, path: &[Key], copies: u64) -> RhaiResult<Dynamic> {
     context.store.note_read(path);
     let value = context.store.state.get(path).cloned().unwrap_or(Datum::Unit);

@@ -7,7 +7,8 @@ use switchyard_base::interpreter::{CellHash, Change, Datum, Edit, Fault, Key, St
 
 /// The maximum number of entries in the state. Every queue and every checkpoint has a copy.
 pub const STATE_MAX: u64 = 40_000;
-/// The maximum number of tracked reads. A call that reads more cells is treated as reading the whole state.
+/// The maximum number of tracked reads. A call that reads more cells is treated as reading the
+/// whole state.
 const READS_MAX: usize = 32;
 
 #[derive(Default)]
@@ -45,7 +46,8 @@ impl Store {
         }
     }
 
-    /// Returns whether the edit log exceeds the maximum list length. Variables are then loaded whole, which bounds the log and the state.
+    /// Returns whether the edit log exceeds the maximum list length. Variables are then loaded
+    /// whole, which bounds the log and the state.
     pub fn is_log_full(&self) -> bool {
         self.logged > ENTRIES_MAX as u64
     }
@@ -64,7 +66,8 @@ impl Store {
         if is_too_deep(value, path.len() - 1) {
             return Err(Fault::new(0, NESTED_TOO_DEEPLY));
         }
-        // Rhai shares equal texts and the state does not, so the size is checked before the copy is made.
+        // Rhai shares equal texts and the state does not, so the size is checked before the copy is
+        // made.
         let size = size(value);
         if size > STATE_MAX {
             return Err(too_large(STATE_MAX));
@@ -82,7 +85,8 @@ impl Store {
         self.state.apply(edit)
     }
 
-    /// Ends a call: writes back the changed variables among `loaded` (pairs of index and value), and checks the state's size limit.
+    /// Ends a call: writes back the changed variables among `loaded` (pairs of index and value),
+    /// and checks the state's size limit.
     pub fn finish(&mut self, loaded: &[(usize, &Dynamic)]) -> Result<(), Fault> {
         if loaded.iter().map(|(_, value)| size(value)).sum::<u64>() > STATE_MAX {
             return Err(too_large(STATE_MAX));

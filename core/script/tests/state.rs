@@ -1,4 +1,5 @@
-//! Tests that a script's state behaves like Rhai's own lists and maps, and that the cost of a call does not grow with the state's size.
+//! Tests that a script's state behaves like Rhai's own lists and maps, and that the cost of a call
+//! does not grow with the state's size.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
@@ -67,7 +68,8 @@ impl Instance {
         }
     }
 
-    /// Calls a function with one argument. The call is pure (read-only) if the name starts with `peek`.
+    /// Calls a function with one argument. The call is pure (read-only) if the name starts with
+    /// `peek`.
     fn call(&mut self, function: &str, argument: i64) -> Result<CallResult, String> {
         let state = std::mem::take(&mut self.state);
         let seed = (!function.starts_with("peek")).then_some(1);

@@ -1,6 +1,9 @@
 //! The web server of `switchyard serve`, `cargo xtask serve` and the end-to-end tests.
 //!
-//! The server listens on 127.0.0.1 only, and answers `GET` and `HEAD` through a handler that the caller supplies. Requests for any other host name are refused, because a foreign page could otherwise read the responses through DNS rebinding. There is no TLS and no login. This crate must not depend on the simulator.
+//! The server listens on 127.0.0.1 only, and answers `GET` and `HEAD` through a handler that the
+//! caller supplies. Requests for any other host name are refused, because a foreign page could
+//! otherwise read the responses through DNS rebinding. There is no TLS and no login. This crate
+//! must not depend on the simulator.
 
 mod reply;
 mod site;
@@ -17,12 +20,14 @@ use std::sync::Arc;
 use std::thread;
 use tiny_http::{Method, Request};
 
-/// The number of requests handled concurrently; further requests wait. A browser opens 6 connections to a host.
+/// The number of requests handled concurrently; further requests wait. A browser opens 6
+/// connections to a host.
 const THREADS: usize = 24;
 /// The accepted host names. Any port is accepted, since a tunnel may change it.
 const HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
 
-/// A running server. It stops answering when it is dropped; open connections stay until their clients close them.
+/// A running server. It stops answering when it is dropped; open connections stay until their
+/// clients close them.
 pub struct Server {
     http: Arc<tiny_http::Server>,
     port: u16,
@@ -32,7 +37,8 @@ pub struct Server {
 pub struct Target<'a> {
     /// Path and query, as they were sent.
     pub url: &'a str,
-    /// The decoded, relative path. Invariant: no component leads to a parent directory on any platform.
+    /// The decoded, relative path. Invariant: no component leads to a parent directory on any
+    /// platform.
     pub path: &'a str,
 }
 
@@ -46,7 +52,8 @@ impl Server {
         handler: impl Fn(&Target) -> Reply + Send + Sync + 'static,
     ) -> Result<Self> {
         let port = listener.local_addr()?.port();
-        // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of its headers.
+        // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of
+        // its headers.
         SockRef::from(&listener).set_tcp_nodelay(true)?;
         let http =
             tiny_http::Server::from_listener(listener, None).map_err(|error| anyhow!(error))?;
@@ -119,7 +126,8 @@ fn is_this_machine(host: &str) -> bool {
     HOSTS.iter().any(|allowed| allowed.eq_ignore_ascii_case(name))
 }
 
-/// Returns the relative path in `url`, or `None` if it leads to a parent directory, or on Windows to a drive or an alternate data stream.
+/// Returns the relative path in `url`, or `None` if it leads to a parent directory, or on Windows
+/// to a drive or an alternate data stream.
 fn path_of(url: &str) -> Option<String> {
     let path = percent_decode_str(url.strip_prefix('/')?.split('?').next()?).decode_utf8().ok()?;
     let parts: Vec<_> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();

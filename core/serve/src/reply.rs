@@ -1,4 +1,5 @@
-//! HTTP responses: a status, headers, and a text or a file. Files are streamed, so their size costs no memory.
+//! HTTP responses: a status, headers, and a text or a file. Files are streamed, so their size costs
+//! no memory.
 
 use std::fs::File;
 use std::path::Path;
@@ -13,7 +14,8 @@ impl Reply {
         Self(Response::from_data(text).boxed()).with_media_type_of(name)
     }
 
-    /// Streams a file as `application/octet-stream`, which browsers neither run nor display. Returns `None` if `path` is not a readable file.
+    /// Streams a file as `application/octet-stream`, which browsers neither run nor display.
+    /// Returns `None` if `path` is not a readable file.
     pub fn bytes(path: &Path) -> Option<Self> {
         // Opening a pipe would wait for its writer.
         let file = path.is_file().then(|| File::open(path).ok())??;
@@ -35,7 +37,8 @@ impl Reply {
         Self(self.0.with_status_code(status))
     }
 
-    /// Adds a header, such as `Allow: GET`. Returns a 400 response instead if `line` is not a valid header.
+    /// Adds a header, such as `Allow: GET`. Returns a 400 response instead if `line` is not a valid
+    /// header.
     pub fn with(self, line: &str) -> Self {
         match line.parse::<Header>() {
             Ok(header) => Self(self.0.with_header(header)),

@@ -3,7 +3,9 @@
 use crate::{Reply, Target};
 use std::path::Path;
 
-/// The headers sent with every file of the site. The first lets other origins load modules. Each page contains its own content security policy. Framing is allowed, since embedded figures run in frames.
+/// The headers sent with every file of the site. The first lets other origins load modules. Each
+/// page contains its own content security policy. Framing is allowed, since embedded figures run in
+/// frames.
 pub const SITE_HEADERS: [&str; 4] = [
     "Access-Control-Allow-Origin: *",
     "X-Content-Type-Options: nosniff",
@@ -11,7 +13,8 @@ pub const SITE_HEADERS: [&str; 4] = [
     "Permissions-Policy: camera=(), microphone=(), geolocation=()",
 ];
 
-/// A service worker that caches nothing, and deletes what the site's real service worker has cached for this port.
+/// A service worker that caches nothing, and deletes what the site's real service worker has cached
+/// for this port.
 const CACHE_CLEARING_WORKER: &str = "addEventListener('install', () => skipWaiting());
 addEventListener('activate', (event) => event.waitUntil(Promise.all([
   registration.unregister(),
@@ -19,7 +22,9 @@ addEventListener('activate', (event) => event.waitUntil(Promise.all([
 ])));
 ";
 
-/// Serves the requested file below `folder`, or a directory's `index.html`. If a `.gz` version of the file exists, that is sent instead. Symbolic links that lead out of `folder` are not followed.
+/// Serves the requested file below `folder`, or a directory's `index.html`. If a `.gz` version of
+/// the file exists, that is sent instead. Symbolic links that lead out of `folder` are not
+/// followed.
 pub fn site_file(folder: &Path, target: &Target) -> Reply {
     let mut file = folder.join(target.path);
     let is_folder = file.is_dir();
@@ -32,7 +37,8 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
     };
     let reply = match bytes_within(folder, &file) {
         None => Reply::missing(),
-        // The page's relative links need the trailing slash. With two leading slashes the address would name a host.
+        // The page's relative links need the trailing slash. With two leading slashes the address
+        // would name a host.
         Some(_) if is_folder && !path.ends_with('/') => {
             Reply::redirect(&format!("/{}/{query}", path.trim_start_matches('/')))
         }
@@ -41,7 +47,8 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
     SITE_HEADERS.into_iter().fold(reply, Reply::with)
 }
 
-/// Serves a file like [`site_file`], but disables the site's service worker so that visitors never see a stale version.
+/// Serves a file like [`site_file`], but disables the site's service worker so that visitors never
+/// see a stale version.
 pub fn uncached_site_file(folder: &Path, target: &Target) -> Reply {
     if Path::new(target.path).ends_with("sw.js") {
         Reply::text("sw.js", CACHE_CLEARING_WORKER)

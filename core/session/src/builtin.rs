@@ -6,11 +6,14 @@ use switchyard_scenario::Scenario;
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
-        /// The key and YAML source of every built-in scenario, in the order of the web page's scenario chooser. The page opens with the first one.
+        /// The key and YAML source of every built-in scenario, in the order of the web page's
+        /// scenario chooser. The page opens with the first one.
         pub const SCENARIOS: &[(&str, &str)] =
             &[$(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml"))),+];
 
-        /// The key and title of every built-in scenario, in the order of [`SCENARIOS`]. The titles are extracted at compile time, so code that only shows titles does not link in the YAML sources.
+        /// The key and title of every built-in scenario, in the order of [`SCENARIOS`]. The titles
+        /// are extracted at compile time, so code that only shows titles does not link in the YAML
+        /// sources.
         pub const TITLES: &[(&str, &str)] = &[$(($key, {
             const TEXT: &str = switchyard_base::static_text!("scenarios/", $key, ".yaml");
             const BYTES: [u8; title(TEXT).len()] = to_array(title(TEXT));
@@ -242,7 +245,9 @@ pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
     find(scenario, Scenario::eq)
 }
 
-/// Returns the key of the built-in scenario that has the same title as `scenario` and runs identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored before a correction.
+/// Returns the key of the built-in scenario that has the same title as `scenario` and runs
+/// identically. Unlike [`key_of`], this accepts a copy with another summary, such as one stored
+/// before a correction.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
     find(scenario, |builtin, copy| builtin.title == copy.title && builtin.runs_like(copy))

@@ -1,6 +1,11 @@
-//! Causality: the happened-before order of a trace, and the chain of causes from an event back to an input.
+//! Causality: the happened-before order of a trace, and the chain of causes from an event back to
+//! an input.
 //!
-//! Both are computed from the retained trace and never modify it. Three rules order events: an event follows its recorded cause, a message is delivered after it is sent, and the events at one site (a node or the client) happen in sequence (Lamport, "Time, clocks, and the ordering of events in a distributed system", 1978). A [`cone`] is the causal past and future of one event. A [`chain`] is the single path of causes that explains an event.
+//! Both are computed from the retained trace and never modify it. Three rules order events: an
+//! event follows its recorded cause, a message is delivered after it is sent, and the events at one
+//! site (a node or the client) happen in sequence (Lamport, "Time, clocks, and the ordering of
+//! events in a distributed system", 1978). A [`cone`] is the causal past and future of one event. A
+//! [`chain`] is the single path of causes that explains an event.
 
 mod cone;
 mod kinds;

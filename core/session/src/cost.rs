@@ -1,6 +1,9 @@
-//! Message complexity by cluster size. Scales a scenario to more or fewer workers at the same load per worker, and counts the messages sent per second.
+//! Message complexity by cluster size. Scales a scenario to more or fewer workers at the same load
+//! per worker, and counts the messages sent per second.
 //!
-//! Heartbeats grow with the number of workers and task messages with the number of tasks. Consensus messages grow with neither, because simultaneous decisions are batched in the log. The rates are measured in a short run, not computed.
+//! Heartbeats grow with the number of workers and task messages with the number of tasks. Consensus
+//! messages grow with neither, because simultaneous decisions are batched in the log. The rates are
+//! measured in a short run, not computed.
 
 use switchyard_base::clock::{Duration, SECOND, Time};
 
@@ -31,7 +34,9 @@ impl MessageCost {
     }
 }
 
-/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and the same load per worker. Drops script steps that refer to removed workers, and the expectations, which apply only to the original size.
+/// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and
+/// the same load per worker. Drops script steps that refer to removed workers, and the
+/// expectations, which apply only to the original size.
 pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
     let original_count = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
@@ -67,7 +72,8 @@ pub fn worker_count(scenario: &Scenario) -> u32 {
     scenario.nodes.iter().map(|spec| u32::from(spec.count)).sum()
 }
 
-/// Measures the message rates between `from` and `from + duration`, with `scenario` scaled to `workers` workers.
+/// Measures the message rates between `from` and `from + duration`, with `scenario` scaled to
+/// `workers` workers.
 ///
 /// # Errors
 /// Returns an error if the scenario is invalid. The error is the first problem found.

@@ -1,23 +1,42 @@
-//! Exercises: goals that a learner has to achieve in a scenario, and short completion codes that prove success.
+//! Exercises: goals that a learner has to achieve in a scenario, and short completion codes that
+//! prove success.
 //!
-//! An exercise consists of a scenario, the allowed inputs, and predicates ([`switchyard_trace::predicate`]) about the run: some must become true in order, some must never be true, and some must hold at the end. Grading replays the scenario with the inputs, so the result is the same on every machine.
+//! An exercise consists of a scenario, the allowed inputs, and predicates
+//! ([`switchyard_trace::predicate`]) about the run: some must become true in order, some must never
+//! be true, and some must hold at the end. Grading replays the scenario with the inputs, so the
+//! result is the same on every machine.
 //!
-//! A code exercise ([`Coding`]) asks for a script instead of inputs. It has no completion code, because the script itself is submitted.
+//! A code exercise ([`Coding`]) asks for a script instead of inputs. It has no completion code,
+//! because the script itself is submitted.
 //!
 //! # Guarantees of a completion code
 //!
-//! A code contains the inputs themselves. The verifier replays them offline and checks that they solve the exercise, so no secret is involved or needed. A code does not prove who found the inputs, since it can be copied like any answer. A code with a student ID is valid only for that ID, which also selects the seed ([`Assignment::for_student`]).
+//! A code contains the inputs themselves. The verifier replays them offline and checks that they
+//! solve the exercise, so no secret is involved or needed. A code does not prove who found the
+//! inputs, since it can be copied like any answer. A code with a student ID is valid only for that
+//! ID, which also selects the seed ([`Assignment::for_student`]).
 //!
 //! # Validity across releases
 //!
-//! Codes stay valid indefinitely, even when exercises are improved and the simulation is corrected. A forger can write any fingerprint (the hash of a run's events) or checksum into a code, so the verifier trusts only its own replay:
+//! Codes stay valid indefinitely, even when exercises are improved and the simulation is corrected.
+//! A forger can write any fingerprint (the hash of a run's events) or checksum into a code, so the
+//! verifier trusts only its own replay:
 //!
-//! 1. The inputs are replayed in the released version of the exercise that the code names. If they solve it, the code is valid, whether or not the fingerprint matches.
+//! 1. The inputs are replayed in the released version of the exercise that the code names. If they
+//!    solve it, the code is valid, whether or not the fingerprint matches.
 //! 2. If they do not solve it and the fingerprint matches, the code is rejected.
-//! 3. If the fingerprint differs, the program has changed since: its random draws differ, or an event comes slightly earlier. The inputs are then replayed in nearby runs, which have the same tasks but other random draws, and the inputs slightly earlier or later. The code is valid if the inputs solve a nearby run that is unsolved without them.
-//! 4. `tests/released` keeps codes from every release. If a correction shifts a metric so far that one of them fails, the bound in the released version of its exercise is shifted with the metric.
+//! 3. If the fingerprint differs, the program has changed since: its random draws differ, or an
+//!    event comes slightly earlier. The inputs are then replayed in nearby runs, which have the
+//!    same tasks but other random draws, and the inputs slightly earlier or later. The code is
+//!    valid if the inputs solve a nearby run that is unsolved without them.
+//! 4. `tests/released` keeps codes from every release. If a correction shifts a metric so far that
+//!    one of them fails, the bound in the released version of its exercise is shifted with the
+//!    metric.
 //!
-//! A code has the form `SY1.EXERCISE.CONTENT`, with `EXERCISE-2` for the second version of an exercise. The content is the base64url encoding of four bytes of the fingerprint, the inputs as raw deflated JSON, and four bytes of a hash of all that and the exercise's name. If there is a student ID, the JSON is preceded by `@`, the ID and a line break.
+//! A code has the form `SY1.EXERCISE.CONTENT`, with `EXERCISE-2` for the second version of an
+//! exercise. The content is the base64url encoding of four bytes of the fingerprint, the inputs as
+//! raw deflated JSON, and four bytes of a hash of all that and the exercise's name. If there is a
+//! student ID, the JSON is preceded by `@`, the ID and a line break.
 
 mod file;
 mod assignment;
@@ -105,7 +124,8 @@ pub struct Exercise {
 pub struct Grade {
     /// The times at which the predicates of [`Exercise::reach`] became true, for those that did.
     pub reached: Vec<Time>,
-    /// The index of the first predicate of [`Exercise::never`] that became true, and the time at which it did.
+    /// The index of the first predicate of [`Exercise::never`] that became true, and the time at
+    /// which it did.
     pub broken: Option<(usize, Time)>,
     /// Whether each predicate of [`Exercise::end`] holds at the end of the run.
     pub end: Vec<bool>,
@@ -156,7 +176,8 @@ pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
         .find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
 }
 
-/// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its default seed or one of `student_seeds`.
+/// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its
+/// default seed or one of `student_seeds`.
 fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -> Option<Exercise> {
     if student_seeds.contains(&scenario.seed) {
         exercise.scenario.seed = scenario.seed;
@@ -172,7 +193,8 @@ pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
     ExerciseFile::parse(text)?.to_exercise(key, builtin::SCENARIOS)
 }
 
-/// An event sink that collects the event categories of the current step and the fingerprint of the whole run.
+/// An event sink that collects the event categories of the current step and the fingerprint of the
+/// whole run.
 #[derive(Default)]
 struct StepSink {
     fingerprint: Fingerprint,
@@ -195,7 +217,8 @@ impl Exercise {
         self.grade_with(&Additions::default(), inputs)
     }
 
-    /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an [`Assignment`] may use.
+    /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an
+    /// [`Assignment`] may use.
     #[doc(hidden)]
     pub fn grade_with(
         &self,
@@ -246,7 +269,8 @@ impl Exercise {
         if inputs.len() > self.inputs_max {
             return Err(RuleViolation::TooMany(self.inputs_max));
         }
-        // Reject scripts: a completion code is untrusted, and only the exercise's length bounds its replay.
+        // Reject scripts: a completion code is untrusted, and only the exercise's length bounds its
+        // replay.
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }

@@ -1,6 +1,8 @@
 //! Output formats of a run: summaries, tables, traces and database rows.
 //!
-//! Each format has its own module and writes to any [`std::io::Write`] that the caller provides. Streaming formats are event sinks: they process events as they occur and retain only what they need.
+//! Each format has its own module and writes to any [`std::io::Write`] that the caller provides.
+//! Streaming formats are event sinks: they process events as they occur and retain only what they
+//! need.
 
 pub mod alert_rules;
 mod batch;
@@ -118,9 +120,12 @@ fn seconds_cell(at: Option<Time>) -> String {
 struct Seconds(Time);
 
 impl Seconds {
-    /// Writes the number into `buffer` and returns the used part, or `None` if it has more than 15 digits. Up to 15 digits, the exact decimal is also the shortest representation of the corresponding `f64`.
+    /// Writes the number into `buffer` and returns the used part, or `None` if it has more than 15
+    /// digits. Up to 15 digits, the exact decimal is also the shortest representation of the
+    /// corresponding `f64`.
     fn digits<'a>(&self, buffer: &'a mut [u8; 16]) -> Option<&'a [u8]> {
-        /// The index of the decimal point in the buffer, which leaves six digits for the microseconds.
+        /// The index of the decimal point in the buffer, which leaves six digits for the
+        /// microseconds.
         const POINT: usize = 9;
         let mut rest = Some(self.0.0).filter(|micros| *micros < 1_000_000_000_000_000)?;
         let mut start = buffer.len();

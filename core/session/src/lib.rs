@@ -1,6 +1,8 @@
-//! Rewinds, branches, shares, compares, grades and exports simulation runs, and provides the built-in scenarios.
+//! Rewinds, branches, shares, compares, grades and exports simulation runs, and provides the
+//! built-in scenarios.
 //!
-//! This crate must not depend on the importers. Use it through the `switchyard` crate, which gives an overview of all modules; on its own it has no compatibility guarantee.
+//! This crate must not depend on the importers. Use it through the `switchyard` crate, which gives
+//! an overview of all modules; on its own it has no compatibility guarantee.
 
 pub mod builtin;
 mod start;

@@ -1,6 +1,11 @@
-//! Shareable links that encode a run: the scenario, the user's inputs in each branch, and the time being viewed.
+//! Shareable links that encode a run: the scenario, the user's inputs in each branch, and the time
+//! being viewed.
 //!
-//! A link such as `v2.640.eNqd...` consists of the format version, the payload's length and the payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link, and the length detects a truncated one. An unchanged built-in scenario is referenced by its key, which keeps its links short. The link is stored in a URL's fragment, so it is never sent to a server.
+//! A link such as `v2.640.eNqd...` consists of the format version, the payload's length and the
+//! payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link,
+//! and the length detects a truncated one. An unchanged built-in scenario is referenced by its key,
+//! which keeps its links short. The link is stored in a URL's fragment, so it is never sent to a
+//! server.
 
 pub use switchyard_base::limit::LINK_LIMIT;
 
@@ -32,7 +37,8 @@ const VIEW_ENTRIES_MAX: usize = 16;
 /// The maximum length of a key or value in a link's view state, in bytes.
 const VIEW_BYTES_MAX: usize = 64;
 
-/// The maximum number of overrides in one lane of a race. Each causes the scenario to be parsed again.
+/// The maximum number of overrides in one lane of a race. Each causes the scenario to be parsed
+/// again.
 const OVERRIDES_MAX: usize = 32;
 
 /// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.
@@ -44,7 +50,8 @@ pub struct Link {
     pub tree: Tree,
     /// The simulated time being viewed.
     pub at: Time,
-    /// The hash of the trace at time `at`, if the link's creator included it. A replay with another hash is not the run that was shared.
+    /// The hash of the trace at time `at`, if the link's creator included it. A replay with another
+    /// hash is not the run that was shared.
     pub fingerprint: Option<u64>,
     /// Intermediate hashes, which locate the point at which a replay diverges from the shared run.
     pub marks: Vec<Mark>,
@@ -95,7 +102,8 @@ impl Link {
         self.tree.branches.get(self.tree.present).map_or(&[], |branch| &branch.inputs)
     }
 
-    /// Replays the shared session. Also returns where the replay diverged from the run of the link's creator, or `None` if it did not.
+    /// Replays the shared session. Also returns where the replay diverged from the run of the
+    /// link's creator, or `None` if it did not.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid. The error is the first problem found.
@@ -149,7 +157,8 @@ impl RunLink {
         Self::from_session(session)
     }
 
-    /// Creates a link to only the current branch of `session`, at time `at` with the given `fingerprint`.
+    /// Creates a link to only the current branch of `session`, at time `at` with the given
+    /// `fingerprint`.
     pub fn from_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
         let Self { link, additions } = Self::to(session.config().clone());
         Self {
@@ -168,7 +177,8 @@ impl RunLink {
         Self::from_branch(session, at, fingerprint)
     }
 
-    /// Returns the run's configuration, with the inputs of the current branch appended to its script.
+    /// Returns the run's configuration, with the inputs of the current branch appended to its
+    /// script.
     pub fn to_config(&self) -> RunConfig {
         config_with_inputs(&self.link.scenario, &self.additions, self.link.inputs())
     }
@@ -194,7 +204,8 @@ impl RunLink {
     /// Decodes a link from its text, with or without `#`, or from a whole URL.
     ///
     /// # Errors
-    /// Returns an error if the link is truncated, altered or of an unknown version, or if its scenario is invalid.
+    /// Returns an error if the link is truncated, altered or of an unknown version, or if its
+    /// scenario is invalid.
     pub fn decode(text: &str) -> Result<Self, LinkError> {
         read(text)
     }
@@ -223,7 +234,8 @@ struct Packed {
     scenario: Option<Scenario>,
     #[serde(skip_serializing_if = "Additions::is_empty")]
     additions: Additions,
-    /// The user's inputs in format 1, whose links had a single branch. Unused in the current format.
+    /// The user's inputs in format 1, whose links had a single branch. Unused in the current
+    /// format.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     inputs: Vec<Step>,
     /// The branches. An empty list means one branch without inputs.
@@ -384,13 +396,16 @@ pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Optio
     .encode()
 }
 
-/// Returns whether `text` looks like a link, even a damaged one: a fragment with or without `#`, or a URL that ends in one, possibly after a few words. A YAML or JSON document is not a link, even if it begins with a comment or quotes a link.
+/// Returns whether `text` looks like a link, even a damaged one: a fragment with or without `#`, or
+/// a URL that ends in one, possibly after a few words. A YAML or JSON document is not a link, even
+/// if it begins with a comment or quotes a link.
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
     let starts_with_length =
         |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
     if let Some(fragment) = text.strip_prefix('#') {
-        // Email wraps a long link over several lines. A document would have a colon after its first key.
+        // Email wraps a long link over several lines. A document would have a colon after its first
+        // key.
         let is_wrapped = !text.contains(':')
             && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest));
         return is_wrapped || !text.contains(char::is_whitespace);
@@ -407,7 +422,8 @@ pub fn is_link(text: &str) -> bool {
 /// Decodes a link from its text, with or without `#`, or from a whole URL.
 ///
 /// # Errors
-/// Returns an error if the link is truncated, altered or of an unknown version, if its scenario is invalid, or if it has scenario keys that only [`RunLink::decode`] supports.
+/// Returns an error if the link is truncated, altered or of an unknown version, if its scenario is
+/// invalid, or if it has scenario keys that only [`RunLink::decode`] supports.
 pub fn decode(text: &str) -> Result<Link, LinkError> {
     let RunLink { link, additions } = read(text)?;
     if additions.is_empty() {

@@ -1,8 +1,14 @@
-//! Races. A race runs the same tasks under 2 to 6 settings, called lanes, in lockstep and compares the results.
+//! Races. A race runs the same tasks under 2 to 6 settings, called lanes, in lockstep and compares
+//! the results.
 //!
-//! Lanes differ in policies and other overrides, but never in their tasks. Named random streams ensure this (common random numbers: [`switchyard_base::rng`]), and it is checked as the tasks arrive. Any difference between two lanes is therefore caused by their settings, and each task can be compared across lanes. These paired differences vary far less than the metrics themselves (Law, Simulation Modeling and Analysis, section 11.2).
+//! Lanes differ in policies and other overrides, but never in their tasks. Named random streams
+//! ensure this (common random numbers: [`switchyard_base::rng`]), and it is checked as the tasks
+//! arrive. Any difference between two lanes is therefore caused by their settings, and each task
+//! can be compared across lanes. These paired differences vary far less than the metrics themselves
+//! (Law, Simulation Modeling and Analysis, section 11.2).
 //!
-//! If there are several seeds, each metric is a mean over independent runs, with a 95% confidence interval. A lane's metrics are those that [`World`] reports at the end of its run.
+//! If there are several seeds, each metric is a mean over independent runs, with a 95% confidence
+//! interval. A lane's metrics are those that [`World`] reports at the end of its run.
 //!
 //! A lane cannot win by leaving work undone: see [`shortfalls`].
 
@@ -88,10 +94,12 @@ pub struct Race {
 }
 
 impl Race {
-    /// Creates a race with a lane for each setting. It runs with `seeds` consecutive seeds, starting at the scenario's.
+    /// Creates a race with a lane for each setting. It runs with `seeds` consecutive seeds,
+    /// starting at the scenario's.
     ///
     /// # Errors
-    /// Returns an error if the number of lanes or seeds is out of range, or if a lane is invalid. The error names the first invalid lane and the path of its problem.
+    /// Returns an error if the number of lanes or seeds is out of range, or if a lane is invalid.
+    /// The error names the first invalid lane and the path of its problem.
     pub fn new(base: &Scenario, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
         Self::from_config(&base.clone().into(), settings, seeds)
     }
@@ -133,7 +141,8 @@ impl Race {
         Ok(self.heat.is_none())
     }
 
-    /// Runs the whole race from the start, with the seeds spread over all cores, and passes the progress from 0 to 1 to `on_progress`. The table is the same as with [`Race::advance`].
+    /// Runs the whole race from the start, with the seeds spread over all cores, and passes the
+    /// progress from 0 to 1 to `on_progress`. The table is the same as with [`Race::advance`].
     ///
     /// # Errors
     /// Returns an error if a lane fails, as for [`Race::advance`].
@@ -142,7 +151,8 @@ impl Race {
         self.finish_with_percentiles(on_progress).map(|(table, _)| table)
     }
 
-    /// Runs the race like [`Race::finish`], and also returns each lane's percentiles over the seeds.
+    /// Runs the race like [`Race::finish`], and also returns each lane's percentiles over the
+    /// seeds.
     #[doc(hidden)]
     #[cfg(not(target_arch = "wasm32"))]
     pub fn finish_with_percentiles(

@@ -1,8 +1,15 @@
-//! A session: an interactive run of a scenario that can go forward and back, take input, and branch.
+//! A session: an interactive run of a scenario that can go forward and back, take input, and
+//! branch.
 //!
-//! Going back restores a checkpoint and simulates forward, so the state at a given time does not depend on how it was reached. Checkpoints are sparse and bounded in number: when there are too many, every other one is dropped. A branch's trace extends to the furthest time simulated, and simulating that range again only hashes the events.
+//! Going back restores a checkpoint and simulates forward, so the state at a given time does not
+//! depend on how it was reached. Checkpoints are sparse and bounded in number: when there are too
+//! many, every other one is dropped. A branch's trace extends to the furthest time simulated, and
+//! simulating that range again only hashes the events.
 //!
-//! A user input takes effect at the next microsecond, after all events of the current one. A run is therefore determined by its scenario and its timed inputs, and a scenario with those inputs in its script gives the same run. Undo stores only that much of a branch; everything else is still cached or is simulated again.
+//! A user input takes effect at the next microsecond, after all events of the current one. A run is
+//! therefore determined by its scenario and its timed inputs, and a scenario with those inputs in
+//! its script gives the same run. Undo stores only that much of a branch; everything else is still
+//! cached or is simulated again.
 
 mod branch;
 mod spans;
@@ -82,7 +89,8 @@ impl Session {
     /// Creates a session at the start of `scenario`.
     ///
     /// # Errors
-    /// Returns an error if the scenario is invalid. The error is the first problem found, with its path.
+    /// Returns an error if the scenario is invalid. The error is the first problem found, with its
+    /// path.
     pub fn new(scenario: Scenario) -> Result<Self, Problem> {
         Self::with_event_limit(scenario, EVENTS_MAX)
     }
@@ -108,7 +116,8 @@ impl Session {
         Self::from_config_with_event_limit(config, EVENTS_MAX)
     }
 
-    /// Creates a session from a `RunConfig` that retains only the newest `events_max` events of each branch.
+    /// Creates a session from a `RunConfig` that retains only the newest `events_max` events of
+    /// each branch.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
@@ -141,7 +150,8 @@ impl Session {
         self.snapshot.world.now()
     }
 
-    /// Returns the kube-scheduler's filter and score results for the successful or failed placement in event `seq`; see [`switchyard_world::world::World::funnel`].
+    /// Returns the kube-scheduler's filter and score results for the successful or failed placement
+    /// in event `seq`; see [`switchyard_world::world::World::funnel`].
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         self.snapshot.world.funnel(seq)
     }
@@ -156,7 +166,8 @@ impl Session {
         self.snapshot.world.funnels()
     }
 
-    /// Returns how the kube-scheduler would place the waiting `task` now; see [`World::preview_placement`].
+    /// Returns how the kube-scheduler would place the waiting `task` now; see
+    /// [`World::preview_placement`].
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
         self.snapshot.world.preview_placement(task)
     }
@@ -171,7 +182,8 @@ impl Session {
         self.snapshot.world.has_graph()
     }
 
-    /// Returns the progress of each task of [`Session::graph`], in the same order; see [`World::graph_progress`].
+    /// Returns the progress of each task of [`Session::graph`], in the same order; see
+    /// [`World::graph_progress`].
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         self.snapshot.world.graph_progress()
     }
@@ -198,7 +210,8 @@ impl Session {
         Some(before)
     }
 
-    /// Goes back to just before the latest event and returns the next sequence number, or `None` at the start.
+    /// Goes back to just before the latest event and returns the next sequence number, or `None` at
+    /// the start.
     pub fn step_back(&mut self) -> Option<Seq> {
         let next_seq = self.snapshot.world.next_seq();
         let branch = &mut self.branches[self.current];
@@ -209,12 +222,14 @@ impl Session {
         Some(self.snapshot.world.next_seq())
     }
 
-    /// Moves forward or back to time `to`. Afterwards, everything due up to and including `to` has happened.
+    /// Moves forward or back to time `to`. Afterwards, everything due up to and including `to` has
+    /// happened.
     pub fn seek(&mut self, to: Time) {
         self.advance(to, u64::MAX);
     }
 
-    /// Moves towards `to` like [`Session::seek`], taking at most `steps` steps. Returns whether it reached `to`.
+    /// Moves towards `to` like [`Session::seek`], taking at most `steps` steps. Returns whether it
+    /// reached `to`.
     pub fn advance(&mut self, to: Time, steps: u64) -> bool {
         let branch = &mut self.branches[self.current];
         let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
@@ -236,7 +251,8 @@ impl Session {
         self.snapshot.world.allows(input).map_err(Rejected)
     }
 
-    /// Returns the time up to which the current branch has been simulated, which is the end of the timeline slider. It is never before [`Session::now`].
+    /// Returns the time up to which the current branch has been simulated, which is the end of the
+    /// timeline slider. It is never before [`Session::now`].
     pub fn known_until(&self) -> Time {
         self.branches[self.current].simulated_until().max(self.now())
     }
@@ -246,12 +262,14 @@ impl Session {
         self.branches[self.current].view(&self.snapshot)
     }
 
-    /// Returns the trace of the current branch, including simulated events after the current time. To distinguish those, compare `event.seq` with `view().next`.
+    /// Returns the trace of the current branch, including simulated events after the current time.
+    /// To distinguish those, compare `event.seq` with `view().next`.
     pub fn trace(&self) -> &Trace {
         self.branches[self.current].trace()
     }
 
-    /// Returns a revision number that stays the same while [`Session::trace`] is only appended to. Another branch, or a changed future, has another number.
+    /// Returns a revision number that stays the same while [`Session::trace`] is only appended to.
+    /// Another branch, or a changed future, has another number.
     pub fn revision(&self) -> u64 {
         self.branches[self.current].revision
     }
@@ -261,7 +279,8 @@ impl Session {
         self.revision()
     }
 
-    /// Returns the bars of the current branch's Gantt chart in order of their start, including simulated ones after the current time.
+    /// Returns the bars of the current branch's Gantt chart in order of their start, including
+    /// simulated ones after the current time.
     pub fn spans(&self) -> &[Span] {
         self.branches[self.current].spans()
     }
@@ -322,7 +341,8 @@ impl Session {
         self.config.with_scenario(self.to_scenario())
     }
 
-    /// Returns the scenario with the current branch's inputs added to its script. Omits the keys added after 0.1.0.
+    /// Returns the scenario with the current branch's inputs added to its script. Omits the keys
+    /// added after 0.1.0.
     pub fn to_scenario(&self) -> Scenario {
         let mut scenario = self.scenario().clone();
         scenario.script.extend(self.inputs().iter().cloned());
@@ -340,7 +360,8 @@ impl Session {
         &self.config.scenario
     }
 
-    /// Returns the ID of the current run. It changes when the scenario is replaced, and changes back when that is undone.
+    /// Returns the ID of the current run. It changes when the scenario is replaced, and changes
+    /// back when that is undone.
     pub fn run(&self) -> u32 {
         self.run
     }

@@ -5,7 +5,8 @@ use switchyard_world::world::World;
 
 #[cfg(test)]
 std::thread_local! {
-    /// A seed offset for all runs on this thread. A non-zero value imitates a change to the simulation, to test that earlier links and completion codes still work.
+    /// A seed offset for all runs on this thread. A non-zero value imitates a change to the
+    /// simulation, to test that earlier links and completion codes still work.
     pub(crate) static SEED_PERTURBATION: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 

@@ -1,4 +1,5 @@
-//! JSON output for solved exercises. Fields keep their insertion order, numbers are rounded to six decimals, and integers have no decimal point.
+//! JSON output for solved exercises. Fields keep their insertion order, numbers are rounded to six
+//! decimals, and integers have no decimal point.
 
 use super::Problem;
 use serde::ser::{Serialize, SerializeMap, Serializer};

@@ -1,4 +1,6 @@
-//! Load balancing exercises: which backend gets each request. They use the same policy implementations as scenarios. This module covers round robin and least connections, `hashing` covers key-based policies, and `regions` covers region-based ones.
+//! Load balancing exercises: which backend gets each request. They use the same policy
+//! implementations as scenarios. This module covers round robin and least connections, `hashing`
+//! covers key-based policies, and `regions` covers region-based ones.
 
 pub(super) mod hashing;
 pub(super) mod regions;
@@ -21,7 +23,8 @@ const WEIGHT_MAX: i64 = 1_000_000;
 /// The maximum number of picks in one answer.
 const PICKS_MAX: u64 = 1_000_000;
 
-/// Computes `sequence_one_cycle` from `weights`. The cycle's length is the sum of the weights divided by their greatest common divisor.
+/// Computes `sequence_one_cycle` from `weights`. The cycle's length is the sum of the weights
+/// divided by their greatest common divisor.
 pub(super) fn smooth_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
     cycle(case, "smooth_weighted_round_robin", "sequence_one_cycle")
 }
@@ -47,7 +50,8 @@ fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Ans
     Ok(Answer::Record(vec![(output_key, Answer::Text(sequence))]))
 }
 
-/// Computes the output `nginx`, the backend of each request in order, from `weights` and `ops`. `["req", k]` starts a request that stays active until `["done", k]`.
+/// Computes the output `nginx`, the backend of each request in order, from `weights` and `ops`.
+/// `["req", k]` starts a request that stays active until `["done", k]`.
 pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
     let mut nodes = read_nodes(case)?;
     let mut harness = BalancerHarness::new("least_connections");

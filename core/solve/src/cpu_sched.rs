@@ -1,4 +1,5 @@
-//! CPU scheduling exercises: when each job runs. Each case is converted to a scenario and simulated, with one second per tick.
+//! CPU scheduling exercises: when each job runs. Each case is converted to a scenario and
+//! simulated, with one second per tick.
 
 mod bounds;
 mod chart;
@@ -29,7 +30,8 @@ const JOBS_MAX: usize = 100_000;
 /// The maximum absolute value of a priority, as in scenarios.
 const PRIORITY_MAX: i64 = 1_000_000;
 
-/// The maximum number of simulation steps for one case. Cases within the other limits stay below it.
+/// The maximum number of simulation steps for one case. Cases within the other limits stay below
+/// it.
 const STEPS_MAX: u64 = 100_000_000;
 
 /// Policy names used in exercises, each with the key of the queue policy that implements it.
@@ -76,7 +78,10 @@ struct Job {
     bursts: Vec<IoBurst>,
 }
 
-/// Schedules `jobs` under `policy`, with the optional `params` and `tie_break`. The answer has `per_job`, `avg`, `trace` and `makespan`, plus `sum_weighted_completion` for `wspt`. A lottery's answer has `winner_sequence` and `finish` instead. A case with `tasks` instead of `jobs` goes to [`periodic`].
+/// Schedules `jobs` under `policy`, with the optional `params` and `tie_break`. The answer has
+/// `per_job`, `avg`, `trace` and `makespan`, plus `sum_weighted_completion` for `wspt`. A lottery's
+/// answer has `winner_sequence` and `finish` instead. A case with `tasks` instead of `jobs` goes to
+/// [`periodic`].
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
     let params = case.object_or_empty("params")?;
@@ -100,7 +105,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     order.order_by(|&a, &b| {
         jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id))
     });
-    // Shift all deadlines equally so that each lies after its job's arrival. The shift does not affect the scheduling order.
+    // Shift all deadlines equally so that each lies after its job's arrival. The shift does not
+    // affect the scheduling order.
     let needed_shift = |job: &Job| Some(job.arrival.since(job.deadline?).0 + 1);
     let deadline_shift = Duration(jobs.iter().filter_map(needed_shift).max().unwrap_or(0));
     let task = |&index: &usize| {
@@ -129,7 +135,8 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
-    // Levels are only known with one server, because a central queue does not report the scores behind its choices.
+    // Levels are only known with one server, because a central queue does not report the scores
+    // behind its choices.
     let levels = (policy.key() == "mlfq" && servers == 1)
         .then(|| policy.keyed_values().integer("num_queues"));
     let mut chart = Chart::new(order.len());
@@ -214,7 +221,8 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     with_params(policy, implied_by_name.into_iter().collect(), &params)
 }
 
-/// Returns `policy` with the parameter values in `fixed`. Its other parameters are read from `params` by key.
+/// Returns `policy` with the parameter values in `fixed`. Its other parameters are read from
+/// `params` by key.
 fn with_params(
     mut policy: QueuePolicy,
     fixed: Vec<(&str, Value)>,
@@ -261,7 +269,9 @@ fn one_or_many<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem>
 
 /// Returns whether a job that arrives as a slice ends is queued before the job whose slice ended.
 ///
-/// `tie_break` is free text with a word such as "before", "after" or "first". If it does not decide, the arrival goes first, as in most textbooks, unless `source` mentions `mlfq.py`, which does the opposite.
+/// `tie_break` is free text with a word such as "before", "after" or "first". If it does not
+/// decide, the arrival goes first, as in most textbooks, unless `source` mentions `mlfq.py`, which
+/// does the opposite.
 fn arrival_first(tie_break: &str, source: &str) -> bool {
     let text = tie_break.to_lowercase();
     let words: Vec<&str> =
@@ -364,7 +374,8 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     })
 }
 
-/// Reads a job's bursts. `[3, 2, 2]` means CPU, I/O and CPU in turn. I/O on a named device, or as the first burst, is written `{"io": 2, "device": "disk"}`.
+/// Reads a job's bursts. `[3, 2, 2]` means CPU, I/O and CPU in turn. I/O on a named device, or as
+/// the first burst, is written `{"io": 2, "device": "disk"}`.
 fn read_bursts(input: &JsonInput) -> Result<Bursts, Problem> {
     let mut bursts = Bursts::default();
     let mut was_io = None;

@@ -6,7 +6,8 @@ use num_rational::Ratio;
 
 pub(super) type Fraction = Ratio<i128>;
 
-/// The maximum value of a number's digits, small enough that quotients of three numbers fit into 128 bits.
+/// The maximum value of a number's digits, small enough that quotients of three numbers fit into
+/// 128 bits.
 const DIGITS_MAX: i128 = 1_000_000_000_000_000;
 const DECIMALS_MAX: usize = 6;
 
@@ -17,7 +18,8 @@ pub(super) fn read_fraction(input: &JsonInput) -> Result<Fraction, Problem> {
     if !(0.0..=DIGITS_MAX as f64).contains(&number) {
         return Err(input.mismatch(EXPECTED));
     }
-    // Formatting yields the shortest decimal that round-trips, which recovers the digits in the input.
+    // Formatting yields the shortest decimal that round-trips, which recovers the digits in the
+    // input.
     let text = format!("{number}");
     let (integer_part, decimals) = text.split_once('.').unwrap_or((&text, ""));
     let digits = format!("{integer_part}{decimals}");

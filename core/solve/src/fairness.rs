@@ -18,7 +18,8 @@ use switchyard_world::stats;
 /// The maximum number of users, queues or demands in one case.
 const USERS_MAX: usize = 10_000;
 
-/// Computes `shares` and `order` from `total`, `allocations` and `weights`, like the sorter of Mesos. Ties are broken by name.
+/// Computes `shares` and `order` from `total`, `allocations` and `weights`, like the sorter of
+/// Mesos. Ties are broken by name.
 pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.field("total", "an object")?.fields()?;
     let total = total
@@ -51,7 +52,8 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
 
 /// Computes the weighted max-min fair `allocation` from `capacity`, `demands` and `weights`.
 ///
-/// No user gets more than its demand. Users are satisfied in ascending order of demand per weight, and the remainder is shared by weight, so all unsatisfied users get the same amount per weight.
+/// No user gets more than its demand. Users are satisfied in ascending order of demand per weight,
+/// and the remainder is shared by weight, so all unsatisfied users get the same amount per weight.
 pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
     let mut remaining = read_fraction(&case.field("capacity", "a number")?)?;
     let demands = fractions(&case.field("demands", "a list")?, read_fraction)?;

@@ -1,4 +1,5 @@
-//! Exercises about operation histories and replicated stores. `switchyard-history` solves them, and this module converts its answers and errors.
+//! Exercises about operation histories and replicated stores. `switchyard-history` solves them, and
+//! this module converts its answers and errors.
 
 use super::{Answer, JsonInput, Problem, Solver};
 use serde_json::Value;

@@ -1,4 +1,5 @@
-//! The input of an exercise: a JSON value together with its path, so that every error can name its location.
+//! The input of an exercise: a JSON value together with its path, so that every error can name its
+//! location.
 
 use super::unread::FieldReads;
 use super::{Problem, natural_order};
@@ -30,7 +31,8 @@ impl<'a> JsonInput<'a> {
         &self.path
     }
 
-    /// Marks `keys` as read so that they are not reported as unused. For example, one table of jobs serves many policies, and only some read a job's priority.
+    /// Marks `keys` as read so that they are not reported as unused. For example, one table of jobs
+    /// serves many policies, and only some read a job's priority.
     pub(super) fn mark_read(&self, keys: &[&str]) {
         keys.iter().for_each(|key| self.field_reads.record(self.value, key));
     }
@@ -136,7 +138,8 @@ impl<'a> JsonInput<'a> {
             .ok_or_else(|| self.mismatch(&format!("a whole number from {min} to {max}")))
     }
 
-    /// Reads a `u64`, which may be written as a string because JSON numbers are not exact above 2⁵³.
+    /// Reads a `u64`, which may be written as a string because JSON numbers are not exact above
+    /// 2⁵³.
     pub(super) fn as_u64(&self) -> Result<u64, Problem> {
         let is_digits =
             |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());

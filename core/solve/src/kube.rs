@@ -1,6 +1,9 @@
-//! Exercises on the kube-scheduler and the horizontal autoscaler, in the form of Kubernetes' own unit tests.
+//! Exercises on the kube-scheduler and the horizontal autoscaler, in the form of Kubernetes' own
+//! unit tests.
 //!
-//! A case names one plugin, and only that plugin determines the answer: for each node, a score from 0 to 100, or `fits`, `Unschedulable` or `UnschedulableAndUnresolvable`. If Kubernetes would skip the plugin, every node scores 0.
+//! A case names one plugin, and only that plugin determines the answer: for each node, a score from
+//! 0 to 100, or `fits`, `Unschedulable` or `UnschedulableAndUnresolvable`. If Kubernetes would skip
+//! the plugin, every node scores 0.
 
 mod hpa;
 mod pods;
@@ -47,7 +50,8 @@ pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     }
 }
 
-/// Evaluates a pod's `tolerations`. The score plugin scores each of `nodes` by its taints. The filter plugin checks whether a node with `taints` accepts the pod.
+/// Evaluates a pod's `tolerations`. The score plugin scores each of `nodes` by its taints. The
+/// filter plugin checks whether a node with `taints` accepts the pod.
 pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {

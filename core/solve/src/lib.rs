@@ -1,8 +1,14 @@
 //! Solves textbook exercises. Both the cases and the answers are JSON.
 //!
-//! A document is `{"kind": K, "cases": [...]}`, and the input may hold several in a row. Each produces one line: an array with an answer for every case, in order. A case that cannot be solved gets `{"error": {"path", "message"}}` and does not affect the others. An answer's `notes` list the parameters that had no effect on it. This crate does not duplicate the simulator: scheduling cases run a simulation, and balancing cases use the same policy implementations as scenarios. File and terminal I/O is left to the command line.
+//! A document is `{"kind": K, "cases": [...]}`, and the input may hold several in a row. Each
+//! produces one line: an array with an answer for every case, in order. A case that cannot be
+//! solved gets `{"error": {"path", "message"}}` and does not affect the others. An answer's `notes`
+//! list the parameters that had no effect on it. This crate does not duplicate the simulator:
+//! scheduling cases run a simulation, and balancing cases use the same policy implementations as
+//! scenarios. File and terminal I/O is left to the command line.
 //!
-//! This crate must not depend on sessions or importers. Use it through the `switchyard` crate, which has an overview of all crates. Its own API has no compatibility guarantee.
+//! This crate must not depend on sessions or importers. Use it through the `switchyard` crate,
+//! which has an overview of all crates. Its own API has no compatibility guarantee.
 
 mod answer;
 mod balance;
@@ -159,12 +165,14 @@ const OPTIONAL_KINDS: &[(&str, Solver)] = history::KINDS;
 #[cfg(not(feature = "history"))]
 const OPTIONAL_KINDS: &[(&str, Solver)] = &[];
 
-/// Returns the kinds of exercise that every build solves. The feature `history` supports further kinds about histories and stores.
+/// Returns the kinds of exercise that every build solves. The feature `history` supports further
+/// kinds about histories and stores.
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }
 
-/// Solves every document in `text`. Invalid JSON produces one error and ends processing, because the parser cannot find the start of the next document.
+/// Solves every document in `text`. Invalid JSON produces one error and ends processing, because
+/// the parser cannot find the start of the next document.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_solve as solve; }
@@ -185,7 +193,8 @@ pub fn solve(text: &str) -> Answers {
     solve_with_notes(text).0
 }
 
-/// Solves `text` like [`solve`], and also returns the first notes of all cases. They include notes on a case's unused top-level fields, which its answer omits.
+/// Solves `text` like [`solve`], and also returns the first notes of all cases. They include notes
+/// on a case's unused top-level fields, which its answer omits.
 #[doc(hidden)]
 pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
     let mut notes = Vec::new();

@@ -1,6 +1,7 @@
 //! Makespan of jobs on identical machines.
 //!
-//! List scheduling and longest-processing-time-first (LPT) follow Graham (1966, 1969). Both feed the jobs one by one to the greedy balancer. The optimum is found by a bin packing search.
+//! List scheduling and longest-processing-time-first (LPT) follow Graham (1966, 1969). Both feed
+//! the jobs one by one to the greedy balancer. The optimum is found by a bin packing search.
 
 use super::Problem;
 use super::answer::{Answer, numbers};
@@ -13,7 +14,8 @@ use switchyard_base::order::Sort as _;
 const MACHINES_MAX: i64 = 1_000;
 const JOBS_MAX: usize = 1_000;
 
-/// Computes `lpt_makespan`, `list_scheduling_in_given_order` and `optimal` from `machines` and `lengths`.
+/// Computes `lpt_makespan`, `list_scheduling_in_given_order` and `optimal` from `machines` and
+/// `lengths`.
 pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.integer("machines", 1, MACHINES_MAX)? as usize;
     let inputs = case.list("lengths")?;

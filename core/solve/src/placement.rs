@@ -1,6 +1,9 @@
-//! Placement and optimisation: packing, assignment, shop schedules, linear programs, graphs of tasks and of services.
+//! Placement and optimisation: packing, assignment, shop schedules, linear programs, graphs of
+//! tasks and of services.
 //!
-//! Searches run until the optimum is proved. If that takes too long, job shops and one-dimensional bin packing return the best solution found, with `proved: false`. The other kinds have no such field and return an error.
+//! Searches run until the optimum is proved. If that takes too long, job shops and one-dimensional
+//! bin packing return the best solution found, with `proved: false`. The other kinds have no such
+//! field and return an error.
 
 mod agents;
 mod amount;

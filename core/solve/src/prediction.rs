@@ -1,4 +1,5 @@
-//! Exercises on prediction and estimation: averages, linear regression, bandits and percentiles. They reuse the policies' arithmetic where a policy computes the same thing.
+//! Exercises on prediction and estimation: averages, linear regression, bandits and percentiles.
+//! They reuse the policies' arithmetic where a policy computes the same thing.
 
 use super::Problem;
 use super::answer::Answer;
@@ -12,7 +13,8 @@ use switchyard_policies::predict::least_squares::LinearModel;
 /// The maximum length of a list in one case.
 const NUMBERS_MAX: usize = 100_000;
 
-/// Computes `predictions` from `alpha`, `initial` and `observations`. The first prediction precedes all observations.
+/// Computes `predictions` from `alpha`, `initial` and `observations`. The first prediction precedes
+/// all observations.
 pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
     let alpha = case.field("alpha", "a number from 0 to 1")?;
     let weight = alpha.as_number()?;
@@ -28,7 +30,9 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("predictions", Answer::List(predictions))]))
 }
 
-/// Computes the estimates of RFC 6298 as `columns` and `rows`, without rounding the timeout up to a second. Only the round-trip time R of each input row is used. R is the first column unless the input's `columns` puts it elsewhere.
+/// Computes the estimates of RFC 6298 as `columns` and `rows`, without rounding the timeout up to a
+/// second. Only the round-trip time R of each input row is used. R is the first column unless the
+/// input's `columns` puts it elsewhere.
 pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
     let rtt_column = column(case, "R")?.unwrap_or(0);
     let mut rows = Vec::new();
@@ -69,7 +73,8 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
     ]))
 }
 
-/// Fits `data` by ordinary least squares, giving `intercept`, `slope`, `residual_sd` and `r_squared` in full `f64` precision. `columns` locates x and y; by default x comes first.
+/// Fits `data` by ordinary least squares, giving `intercept`, `slope`, `residual_sd` and
+/// `r_squared` in full `f64` precision. `columns` locates x and y; by default x comes first.
 pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let has_columns = case.optional("columns")?.is_some();
     let (x_column, y_column) = match (column(case, "x")?, column(case, "y")?) {
@@ -122,7 +127,8 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     ]))
 }
 
-/// Runs UCB1 on `rewards_of_kth_pull`, which has a list per arm. The outputs are `picks_N`, where N is the length of the shortest list, and each arm's `pulls`.
+/// Runs UCB1 on `rewards_of_kth_pull`, which has a list per arm. The outputs are `picks_N`, where N
+/// is the length of the shortest list, and each arm's `pulls`.
 pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
     let arm_inputs = case.list("rewards_of_kth_pull")?;
     if arm_inputs.is_empty() || arm_inputs.len() > 1_000 {
@@ -156,7 +162,8 @@ pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
     ]))
 }
 
-/// Computes percentiles of `data` by `method`, for the percents in `values`. The output `values` pairs each percent with its percentile.
+/// Computes percentiles of `data` by `method`, for the percents in `values`. The output `values`
+/// pairs each percent with its percentile.
 pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     let method = case.field("method", "a text")?;
     let method_name = method.as_text()?.to_lowercase();

@@ -1,6 +1,8 @@
-//! Exercises on replication protocols other than Raft. A test vector puts one server in a `given` state and feeds it events; a script drives several servers.
+//! Exercises on replication protocols other than Raft. A test vector puts one server in a `given`
+//! state and feeds it events; a script drives several servers.
 //!
-//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number. Commands are strings.
+//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number.
+//! Commands are strings.
 
 pub(super) mod multi_paxos;
 pub(super) mod paxos;
@@ -54,7 +56,8 @@ impl JsonInput<'_> {
         self.field_or(key, default, Self::as_count)
     }
 
-    /// Returns the value that `options` pairs with the string in the field `key`, or the first value if the field is missing.
+    /// Returns the value that `options` pairs with the string in the field `key`, or the first
+    /// value if the field is missing.
     fn choice<T: Copy>(&self, key: &str, options: &[(&str, T)]) -> ReadResult<T> {
         self.field_or(key, options[0].1, |input| {
             let found = options.iter().find(|(name, _)| input.value() == name);
@@ -228,7 +231,8 @@ impl<P: Protocol<Command = String>> Server<P> {
         })
     }
 
-    /// Returns the last step's messages as JSON. Cases use one message per entry, whereas a replica may batch several.
+    /// Returns the last step's messages as JSON. Cases use one message per entry, whereas a replica
+    /// may batch several.
     fn sent_json(
         &self,
         servers: &ServerNumbers,

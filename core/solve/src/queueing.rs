@@ -1,6 +1,9 @@
 //! Queueing theory exercises: the steady-state means of a station, by formula or by simulation.
 //!
-//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the queue; L and Lq are the corresponding numbers of jobs. With `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation where possible.
+//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the
+//! queue; L and Lq are the corresponding numbers of jobs. With
+//! `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation where
+//! possible.
 
 mod formula;
 mod service;
@@ -19,7 +22,8 @@ const CLASSES_MAX: usize = 100;
 
 /// A station with its parameters.
 enum Station {
-    /// M/M/c: Poisson arrivals and `servers` exponential servers, first come, first served. `single` selects the outputs of M/M/1.
+    /// M/M/c: Poisson arrivals and `servers` exponential servers, first come, first served.
+    /// `single` selects the outputs of M/M/1.
     Markov { arrival_rate: f64, service_rate: f64, servers: i64, single: bool },
     /// M/M/1/K: one server and at most `capacity` jobs in the system. Further arrivals are lost.
     Bounded { arrival_rate: f64, service_rate: f64, capacity: i64 },
@@ -120,7 +124,8 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
 const MODELS: &str = "M/M/1 FCFS, M/M/c FCFS, M/M/1/K, M/M/inf, M/G/1 FCFS, M/G/1 PS, M/G/1 SRPT, \
     M/G/1 non-preemptive SJF, M/M/1 priority non-preemptive, M/M/1 priority preemptive-resume";
 
-/// Reads `arrival_rates` and either `mean_service` (exponential) or `services` (any distribution). The first class has the highest priority.
+/// Reads `arrival_rates` and either `mean_service` (exponential) or `services` (any distribution).
+/// The first class has the highest priority.
 fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
     let rates = params.list("arrival_rates")?;
     if rates.is_empty() || rates.len() > CLASSES_MAX {
@@ -147,7 +152,8 @@ fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
 }
 
 impl Station {
-    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep up.
+    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep
+    /// up.
     fn load(&self) -> f64 {
         match self {
             Self::Markov { arrival_rate, service_rate, servers, .. } => {

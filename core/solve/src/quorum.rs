@@ -7,7 +7,8 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::quorum::{self, VoteResult};
 use switchyard_consensus::{Index, Membership, REPLICAS_MAX, ReplicaSet};
 
-/// Computes `want`, the highest index that a quorum has acknowledged (`inf` without voters), from the voters `cfg`, the second set `cfgj` of a joint configuration, and `acks`.
+/// Computes `want`, the highest index that a quorum has acknowledged (`inf` without voters), from
+/// the voters `cfg`, the second set `cfgj` of a joint configuration, and `acks`.
 pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut acks = [Index::ZERO; REPLICAS_MAX];
@@ -23,7 +24,8 @@ pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("want", want)]))
 }
 
-/// Computes `want` (`won`, `lost` or `pending`) from `cfg`, `cfgj` (if joint) and `votes` (`y` or `n`).
+/// Computes `want` (`won`, `lost` or `pending`) from `cfg`, `cfgj` (if joint) and `votes` (`y` or
+/// `n`).
 pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut granted = ReplicaSet::EMPTY;
@@ -46,7 +48,8 @@ pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("want", Answer::Text(want.into()))]))
 }
 
-/// Reads the configuration, and returns it with each replica's id in the case, which may be any number.
+/// Reads the configuration, and returns it with each replica's id in the case, which may be any
+/// number.
 fn membership(case: &JsonInput) -> Result<(Membership, Vec<String>), Problem> {
     let mut names = Vec::new();
     let voters = voters(&case.field("cfg", "a list")?, &mut names)?;

@@ -1,6 +1,8 @@
-//! Raft exercises: one server starts in a given state and handles some events. The answer is its resulting state and the messages it sent.
+//! Raft exercises: one server starts in a given state and handles some events. The answer is its
+//! resulting state and the messages it sent.
 //!
-//! The server is the implementation that simulations use. Pre-vote and check-quorum are off unless the case's `options` enable them.
+//! The server is the implementation that simulations use. Pre-vote and check-quorum are off unless
+//! the case's `options` enable them.
 
 mod event;
 mod render;
@@ -26,7 +28,9 @@ type Message = <Server as Protocol>::Message;
 /// The largest term or index.
 const NUMBER_MAX: i64 = 1_000_000_000_000;
 
-/// Sets a server up from `self`, `voters`, `learners`, `options` and the state `given`, and applies the events in `when`. The answer has the final state, the reply and other messages sent for the last event, and the answered reads.
+/// Sets a server up from `self`, `voters`, `learners`, `options` and the state `given`, and applies
+/// the events in `when`. The answer has the final state, the reply and other messages sent for the
+/// last event, and the answered reads.
 pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
     let mut harness = RaftHarness::new(case)?;
     for event in case.list("when")? {
@@ -176,7 +180,8 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
         .collect())
 }
 
-/// Returns the parameters of the Raft paper with fast backtracking, eager commit and the extensions in `options`.
+/// Returns the parameters of the Raft paper with fast backtracking, eager commit and the extensions
+/// in `options`.
 fn params(case: &JsonInput) -> Result<Params, Problem> {
     let options = case.optional("options")?;
     let flag = |key: &str| -> Result<bool, Problem> {
@@ -250,7 +255,8 @@ fn role(input: &JsonInput) -> Result<SettingRole, Problem> {
     })
 }
 
-/// Starts from `leaderLog` and `followerLog`, lets a third server elect the leader in `leaderTerm`, and replicates one new entry. The answer has both resulting logs.
+/// Starts from `leaderLog` and `followerLog`, lets a third server elect the leader in `leaderTerm`,
+/// and replicates one new entry. The answer has both resulting logs.
 pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     let leader_term = read_term(&case.field("leaderTerm", "a term")?)?;
     let leader_log = read_entries(&case.field("leaderLog", "a list")?)?;
@@ -298,7 +304,8 @@ fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
     Raft::start(boot, &mut Outbox::without_notes())
 }
 
-/// Delivers messages in send order until none is in flight, dropping those that `should_deliver` rejects.
+/// Delivers messages in send order until none is in flight, dropping those that `should_deliver`
+/// rejects.
 fn settle(servers: &mut [Server], out: &mut Outbox<Server>, should_deliver: fn(&Message) -> bool) {
     let mut in_flight = std::collections::VecDeque::new();
     let mut from = ReplicaId(0);

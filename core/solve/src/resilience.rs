@@ -1,4 +1,6 @@
-//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and batch jobs. Each runs a policy implementation with the case's fields as parameters. Cases use milliseconds, and policies microseconds.
+//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and
+//! batch jobs. Each runs a policy implementation with the case's fields as parameters. Cases use
+//! milliseconds, and policies microseconds.
 
 pub(super) mod retry;
 pub(super) mod guard;
@@ -19,7 +21,8 @@ type SolveResult = Result<Answer, Problem>;
 /// The largest count of anything in a case.
 const COUNT_MAX: u32 = 1_000_000;
 
-/// Builds the policy `key` with parameters read from `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!` marks a required field.
+/// Builds the policy `key` with parameters read from `input`. `names` is a space-separated list of
+/// `field:parameter` pairs, in which a leading `!` marks a required field.
 fn read_mapped_policy<F: Family>(
     key: &str,
     input: Option<&JsonInput>,
@@ -117,7 +120,8 @@ impl JsonInput<'_> {
     }
 }
 
-/// Rounds a non-integer to twelve significant digits, because availabilities differ far beyond the sixth decimal.
+/// Rounds a non-integer to twelve significant digits, because availabilities differ far beyond the
+/// sixth decimal.
 fn number(value: impl Into<f64>) -> Answer {
     let value: f64 = value.into();
     let rounded = format!("{value:.11e}").parse().unwrap_or(value);

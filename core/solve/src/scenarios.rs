@@ -1,10 +1,12 @@
-//! Builders for the minimal scenarios that exercises are simulated in: only workers, tasks and a queue policy.
+//! Builders for the minimal scenarios that exercises are simulated in: only workers, tasks and a
+//! queue policy.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, Source, TaskSpec, VERSION};
 
-/// Returns a scenario with `servers` servers of speed 1. A single server has a local queue, and several share a central one.
+/// Returns a scenario with `servers` servers of speed 1. A single server has a local queue, and
+/// several share a central one.
 pub(super) fn scenario(servers: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
     let binding = if servers == 1 { Binding::Early } else { Binding::Late };
     Scenario {
@@ -16,7 +18,8 @@ pub(super) fn scenario(servers: u16, queue: QueuePolicy, workload: Vec<Source>) 
     }
 }
 
-/// Returns a scenario with one server of speed 1, which has `processors` processors and a local queue.
+/// Returns a scenario with one server of speed 1, which has `processors` processors and a local
+/// queue.
 pub(super) fn machine(processors: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
     let mut scenario = scenario(1, queue, workload);
     scenario.nodes[0].cpu = processors.into();

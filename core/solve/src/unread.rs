@@ -1,7 +1,8 @@
-//! Warnings about input fields that an exercise's solver never reads, or interprets differently than the author may expect.
+//! Warnings about input fields that an exercise's solver never reads, or interprets differently
+//! than the author may expect.
 //!
-//! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is looked up, such as an id, is
-//! taken as a whole and not examined.
+//! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is
+//! looked up, such as an id, is taken as a whole and not examined.
 
 use super::answer::Answer;
 use super::json_input::JsonInput;
@@ -57,7 +58,8 @@ impl FieldReads {
 /// Notes on the fields of a solved case that its solver did not read.
 #[derive(Default)]
 pub(super) struct UnusedFields {
-    /// Fields of the case itself. Callers may keep their own data there, so these do not change the answer.
+    /// Fields of the case itself. Callers may keep their own data there, so these do not change the
+    /// answer.
     pub top_level: Vec<Note>,
     /// Fields inside those that are read, such as `params.quantum`.
     pub nested: Vec<Note>,
@@ -66,7 +68,8 @@ pub(super) struct UnusedFields {
 }
 
 impl UnusedFields {
-    /// Finds the unused fields of `case`. Keys that occur in `answer` are exempt, because a case may store its expected answer there.
+    /// Finds the unused fields of `case`. Keys that occur in `answer` are exempt, because a case
+    /// may store its expected answer there.
     pub fn find(case: &JsonInput, answer: &Answer) -> Self {
         let mut unread = Self::default();
         for (key, value, is_read) in fields(case.field_reads(), case.value()) {
@@ -80,7 +83,8 @@ impl UnusedFields {
         unread
     }
 
-    /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the recursion.
+    /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the
+    /// recursion.
     fn search(&mut self, reads: &FieldReads, value: &Value, path: &str) {
         let is_nested = |value: &Value| value.is_array() || value.is_object();
         for (index, item) in
@@ -103,7 +107,8 @@ impl UnusedFields {
     }
 }
 
-/// Returns the fields of `object` and whether each was read, skipping unread nulls and annotations. Returns nothing if no lookup was made in `object`.
+/// Returns the fields of `object` and whether each was read, skipping unread nulls and annotations.
+/// Returns nothing if no lookup was made in `object`.
 fn fields<'a>(
     reads: &'a FieldReads,
     object: &'a Value,

@@ -6,14 +6,16 @@ use switchyard::race;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::world::World;
 
-/// The bytes of the memory limit budgeted for each waiting task. A task actually uses about half as much.
+/// The bytes of the memory limit budgeted for each waiting task. A task actually uses about half as
+/// much.
 const WAITING_TASK_BYTES: u64 = 1_000;
 /// An offered load at which nearly every task waits, whatever the policies are.
 const OVERLOAD: f64 = 100.0;
 /// The multiple of the waiting limit that a source must generate to be rejected in advance.
 const EARLY_REJECTION_FACTOR: f64 = 4.0;
 
-/// Rejects in advance a run that [`check_waiting`] would abort: a source overloads the nodes with several times as many tasks as may wait, and nothing sheds load or adds nodes.
+/// Rejects in advance a run that [`check_waiting`] would abort: a source overloads the nodes with
+/// several times as many tasks as may wait, and nothing sheds load or adds nodes.
 pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
     let may_grow = scenario.autoscale.is_some()
         || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
@@ -49,7 +51,9 @@ fn waiting_max() -> u64 {
     memory::limit().0 / WAITING_TASK_BYTES + memory::listed_tasks()
 }
 
-/// Returns an error if too many tasks are waiting. Compared with running into the allocator's memory limit, this check fails in half the time, at the same simulated time on every host, and names the cause.
+/// Returns an error if too many tasks are waiting. Compared with running into the allocator's
+/// memory limit, this check fails in half the time, at the same simulated time on every host, and
+/// names the cause.
 pub fn check_waiting(world: &World) -> anyhow::Result<()> {
     let task_counts = world.tally();
     let limit = waiting_max();

@@ -21,26 +21,29 @@ const STRICT: &str = "strict-serializable";
 
 #[derive(Args)]
 pub struct Options {
-    /// The history: a Jepsen log, events of Jepsen, Elle or Porcupine in EDN or JSON, or a CSV or xlsx table; `-` for standard input
+    /// The history: a Jepsen log, events of Jepsen, Elle or Porcupine in EDN or JSON, or a CSV or
+    /// xlsx table; `-` for standard input
     file: String,
-    /// The data type of each key: register, key-value, queue, stack, set, counter, lock or transactions
-    /// [default: inferred from the operations]
+    /// The data type of each key: register, key-value, queue, stack, set, counter, lock or
+    /// transactions [default: inferred from the operations]
     #[arg(long, value_parser = parse_model)]
     model: Option<Model>,
-    /// The consistency model: linearizable, sequential, causal, causal-convergence, causal-memory, read-your-writes,
-    /// monotonic-reads, monotonic-writes, writes-follow-reads, session, bounded-staleness, fencing, read-uncommitted,
-    /// read-committed, snapshot-isolation, serializable or strict-serializable [default: linearizable; serializable for Elle's
-    /// lists; fencing for writes under a lock]
+    /// The consistency model: linearizable, sequential, causal, causal-convergence, causal-memory,
+    /// read-your-writes, monotonic-reads, monotonic-writes, writes-follow-reads, session,
+    /// bounded-staleness, fencing, read-uncommitted, read-committed, snapshot-isolation,
+    /// serializable or strict-serializable [default: linearizable; serializable for Elle's lists;
+    /// fencing for writes under a lock]
     #[arg(long, value_parser = parse_criterion)]
     consistency: Option<Criterion>,
-    /// The initial value of each key, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read and nil is not, else
-    /// nil]
+    /// The initial value of each key, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read
+    /// and nil is not, else nil]
     #[arg(long, value_name = "VALUE", value_parser = Value::read, allow_negative_numbers = true)]
     initial: Option<Value>,
     /// For bounded-staleness: the most writes that a read may miss
     #[arg(long, value_name = "COUNT")]
     max_versions: Option<usize>,
-    /// For bounded-staleness: how long a read may miss a write, in the file's unit of time (Jepsen: milliseconds)
+    /// For bounded-staleness: how long a read may miss a write, in the file's unit of time (Jepsen:
+    /// milliseconds)
     #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     max_behind: Option<f64>,
     /// The search budget, 1 to 100: each unit is about 1 s and up to 400 MB
@@ -95,7 +98,8 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     let mut sentences = describe_as(history, question.consistency, display_name, &verdict);
     let ignores_real_time =
         verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
-    // Insert the notes after the first two sentences, which give the verdict and the number of operations.
+    // Insert the notes after the first two sentences, which give the verdict and the number of
+    // operations.
     sentences.splice(
         2..2,
         parsed
@@ -129,7 +133,8 @@ impl Options {
         let mut question =
             Question { work: Work(Work::DEFAULT.0 * self.effort), ..Question::about(history) };
         if self.max_versions.is_some() || self.max_behind.is_some() {
-            // Scale by parsing with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 × 100 is below 29.
+            // Scale by parsing with a decimal exponent, which avoids the rounding error of a
+            // multiplication: 0.29 × 100 is below 29.
             let to_time_units = |time: f64| {
                 format!("{time}e{}", history.decimals)
                     .parse()
@@ -145,7 +150,8 @@ impl Options {
         }
     }
 
-    /// Returns a note on real-time order, because isolation levels allow stale reads. Stale reads are searched for only if `--consistency` was not passed.
+    /// Returns a note on real-time order, because isolation levels allow stale reads. Stale reads
+    /// are searched for only if `--consistency` was not passed.
     fn stale_read_note(&self, history: &History, question: Question) -> String {
         let strict = self
             .consistency
@@ -170,7 +176,8 @@ fn parse_model(name: &str) -> Result<Model, String> {
     Model::named(name).ok_or_else(|| unknown_name_message(name, &Model::ALL.map(|(name, _)| name)))
 }
 
-/// Parses the name of a consistency model. Eventual consistency is rejected: checking it needs a run that compares the replicas, and a history is not enough.
+/// Parses the name of a consistency model. Eventual consistency is rejected: checking it needs a
+/// run that compares the replicas, and a history is not enough.
 pub fn parse_criterion(name: &str) -> Result<Criterion, String> {
     let is_checkable =
         |criterion: &Criterion| *criterion != Criterion::Plain(Consistency::EVENTUAL);

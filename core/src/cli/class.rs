@@ -1,4 +1,5 @@
-//! `switchyard class`: verifies all completion codes (students' proofs of having solved an exercise) in a text. An invalid code is reported as a row of the table, not as an error.
+//! `switchyard class`: verifies all completion codes (students' proofs of having solved an
+//! exercise) in a text. An invalid code is reported as a row of the table, not as an error.
 
 use super::homework::LanguageFlag;
 use super::{input, output, verify};
@@ -11,7 +12,8 @@ use switchyard::hint;
 
 #[derive(Args)]
 pub struct Options {
-    /// Names and codes as a table (CSV or xlsx), a list or mails; or submissions as several files, a folder or a zip; `-` for standard input
+    /// Names and codes as a table (CSV or xlsx), a list or mails; or submissions as several files,
+    /// a folder or a zip; `-` for standard input
     #[arg(default_value = "-", value_name = "FILE")]
     files: Vec<String>,
     /// A teacher's own exercise that codes are for: its file, or its link. Repeatable

@@ -1,4 +1,5 @@
-//! `switchyard cluster`: answers questions about a Kubernetes cluster from the output of `kubectl get`.
+//! `switchyard cluster`: answers questions about a Kubernetes cluster from the output of
+//! `kubectl get`.
 
 mod tables;
 
@@ -19,7 +20,8 @@ use switchyard::cluster::{
 #[derive(Args)]
 #[command(subcommand_precedence_over_arg = true)]
 pub struct Options {
-    /// The output of kubectl get as files or folders of YAML or JSON, a cluster's link, `-` for standard input, or `example`
+    /// The output of kubectl get as files or folders of YAML or JSON, a cluster's link, `-` for
+    /// standard input, or `example`
     #[arg(required = true, value_name = "FILE")]
     files: Vec<String>,
     /// The output format
@@ -45,7 +47,8 @@ enum Format {
 enum Question {
     /// Explain why a pod is pending, and list the smallest changes that let it run
     Why {
-        /// A pod or a workload, with its namespace if the name is ambiguous [default: all pending pods]
+        /// A pod or a workload, with its namespace if the name is ambiguous [default: all pending
+        /// pods]
         pod: Option<String>,
     },
     /// Simulate draining nodes
@@ -160,7 +163,8 @@ fn is_success(result: &WhatIf) -> bool {
 impl Format {
     fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
         match self {
-            // Names and messages come from untrusted files, and a terminal would interpret their control characters.
+            // Names and messages come from untrusted files, and a terminal would interpret their
+            // control characters.
             Self::Text => {
                 table(answer).replace(|ch: char| ch.is_control() && ch != '\n', "\u{fffd}")
             }

@@ -1,4 +1,5 @@
-//! `switchyard grade`: grades students' submissions for one exercise. An unreadable submission gets no score and is not an error.
+//! `switchyard grade`: grades students' submissions for one exercise. An unreadable submission gets
+//! no score and is not an error.
 //!
 //! | module | purpose |
 //! | --- | --- |
@@ -35,13 +36,16 @@ const ATTEMPTS_MAX: usize = 20;
 
 #[derive(Args)]
 pub struct Options {
-    /// The exercise: a key from `switchyard list exercise`, such as write-shortest or 3c, or a teacher's file or link
+    /// The exercise: a key from `switchyard list exercise`, such as write-shortest or 3c, or a
+    /// teacher's file or link
     exercise: String,
-    /// Scripts, links of runs or completion codes: each a file, `-` for standard input, or the link or code itself.
-    /// For a challenge, programs. Also the folder, zip or table (CSV or xlsx) that a course system exports
+    /// Scripts, links of runs or completion codes: each a file, `-` for standard input, or the link
+    /// or code itself. For a challenge, programs. Also the folder, zip or table (CSV or xlsx) that
+    /// a course system exports
     #[arg(required = true, value_name = "SUBMISSION")]
     submissions: Vec<String>,
-    /// The first of the seeds that scripts or programs are run with [default: a random one, which is printed]
+    /// The first of the seeds that scripts or programs are run with [default: a random one, which
+    /// is printed]
     #[arg(long)]
     seed: Option<u32>,
     /// The address of your copy of the site, which the links to failed runs then begin with
@@ -76,7 +80,8 @@ trait Grader: Sync {
     /// Returns the names of the exercise's tests.
     fn test_names(&self) -> Vec<String>;
 
-    /// Returns whether `file` looks like an answer, and so is graded in preference to the student's other files.
+    /// Returns whether `file` looks like an answer, and so is graded in preference to the student's
+    /// other files.
     fn is_submission(&self, file: &File) -> bool {
         submissions::text(file).is_ok_and(|text| self.is_answer(&text))
     }
@@ -233,7 +238,9 @@ fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: 
     }
 }
 
-/// Returns the best of a student's attempts. Returns a read error instead if a file is unreadable and the best score is 0, or if a table cell is unreadable and no attempt has the full score, because the export may have damaged that cell.
+/// Returns the best of a student's attempts. Returns a read error instead if a file is unreadable
+/// and the best score is 0, or if a table cell is unreadable and no attempt has the full score,
+/// because the export may have damaged that cell.
 fn best_attempt(
     grader: &dyn Grader,
     Submission { student_index, files, .. }: &Submission,

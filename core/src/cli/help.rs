@@ -1,4 +1,5 @@
-//! The layout of `--help`. A subcommand's help shows examples, arguments, details, exit codes and its manual chapter, in that order. The top-level help groups the subcommands by task.
+//! The layout of `--help`. A subcommand's help shows examples, arguments, details, exit codes and
+//! its manual chapter, in that order. The top-level help groups the subcommands by task.
 
 mod pages;
 
@@ -55,7 +56,8 @@ fn add_page(command: Command, page: &Page) -> Command {
         .after_help(format!("{details}{}\n{codes}\n{chapter}", heading("Exit codes")))
 }
 
-/// Renders the subcommands under their group headings. clap supports only one list of subcommands, so each group is rendered through a dummy command.
+/// Renders the subcommands under their group headings. clap supports only one list of subcommands,
+/// so each group is rendered through a dummy command.
 fn groups(program: &Command) -> String {
     let summary = |page: &Page| {
         let about = program.find_subcommand(page.name)?.get_about()?;
@@ -80,7 +82,8 @@ fn examples(calls: &[&str]) -> String {
     calls.iter().fold(heading("Examples"), |text, call| format!("{text}\n  switchyard {call}"))
 }
 
-/// Returns the help line that points to `chapter` of the manual. `site` is the URL of the hosted site, if one was set at build time.
+/// Returns the help line that points to `chapter` of the manual. `site` is the URL of the hosted
+/// site, if one was set at build time.
 fn documentation(chapter: &str, site: Option<&str>) -> String {
     match site.filter(|site| !site.is_empty()) {
         Some(site) => format!("{DOCUMENTATION} {}/{chapter}.html", site.trim_end_matches('/')),
@@ -133,7 +136,8 @@ mod tests {
     #[test]
     fn every_example_parses_and_fits_on_one_line() {
         for example in pages().flat_map(|page| page.examples).chain(pages::FIRST_STEPS) {
-            // Treat a quoted text as one argument. A script's path must exist, because parsing the arguments reads the file.
+            // Treat a quoted text as one argument. A script's path must exist, because parsing the
+            // arguments reads the file.
             let call = example
                 .split(" > ")
                 .next()

@@ -1,4 +1,5 @@
-//! `switchyard homework`: generates exercise sheets and worked answers from a table of jobs, as printable HTML or as JSON.
+//! `switchyard homework`: generates exercise sheets and worked answers from a table of jobs, as
+//! printable HTML or as JSON.
 
 use super::{input, output};
 use anyhow::{Error, Result};
@@ -14,7 +15,8 @@ pub struct Options {
     file: String,
     #[command(flatten)]
     columns: input::Columns,
-    /// The policies to work out: fcfs, sjf, srtf, hrrn, round_robin (or rr), priority, priority-preemptive, edf, mlfq
+    /// The policies to work out: fcfs, sjf, srtf, hrrn, round_robin (or rr), priority,
+    /// priority-preemptive, edf, mlfq
     #[arg(
         long,
         value_name = "LIST",

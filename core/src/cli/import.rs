@@ -1,4 +1,5 @@
-//! `switchyard import`: converts a file in another format and writes the scenario that `switchyard run` would use for it.
+//! `switchyard import`: converts a file in another format and writes the scenario that
+//! `switchyard run` would use for it.
 
 use super::{input, notes, output};
 use anyhow::Result;
@@ -13,9 +14,9 @@ use switchyard::scenario::TEXT_LIMIT;
 #[derive(Args)]
 #[command(override_usage = "switchyard import [OPTIONS] [FORMAT] <FILE>...")]
 pub struct Options {
-    /// A file, `-` for standard input, or a folder or several files as for `run`. The format is detected unless it stands first:
-    /// swf, csv (also for xlsx), compose, kubernetes, wfcommons, dot (arrows mean "runs before") or dependencies (DOT whose arrows mean
-    /// "depends on")
+    /// A file, `-` for standard input, or a folder or several files as for `run`. The format is
+    /// detected unless it stands first: swf, csv (also for xlsx), compose, kubernetes, wfcommons,
+    /// dot (arrows mean "runs before") or dependencies (DOT whose arrows mean "depends on")
     #[arg(required = true, value_name = "FILE")]
     words: Vec<String>,
     #[command(flatten)]
@@ -47,7 +48,8 @@ pub fn import(options: &Options) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Splits `arguments` into an optional leading format name and the files. Exits with a usage error if the first argument is neither a format nor a file.
+/// Splits `arguments` into an optional leading format name and the files. Exits with a usage error
+/// if the first argument is neither a format nor a file.
 fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
     let importable = FORMATS
         .iter()

@@ -37,7 +37,8 @@ pub fn display_name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { file.to_owned() }
 }
 
-/// Opens a history, a trace or an experiment. For an xlsx workbook, opens the sheet that holds a history.
+/// Opens a history, a trace or an experiment. For an xlsx workbook, opens the sheet that holds a
+/// history.
 pub fn open(file: &str) -> Result<Incoming<'static>> {
     Ok(TableFile::open(file, TableContent::History)?.into_incoming())
 }
@@ -77,7 +78,8 @@ fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Reads all bytes of a file or of standard input. Returns an error if they exceed `TEXT_LIMIT` or are in a recognised but unsupported format.
+/// Reads all bytes of a file or of standard input. Returns an error if they exceed `TEXT_LIMIT` or
+/// are in a recognised but unsupported format.
 pub fn bytes(file: &str) -> Result<Vec<u8>> {
     let incoming = open_any(file)?;
     ForeignFile::refuse(incoming.head()).with_context(|| display_name(file))?;
@@ -100,7 +102,8 @@ fn import(format: Format, file: &str) -> Result<Contents> {
     imported.map(Contents::from).with_context(|| display_name(file))
 }
 
-/// Reads `path` relative to the directory of `file`. Returns `None` if `file` is standard input or reading fails.
+/// Reads `path` relative to the directory of `file`. Returns `None` if `file` is standard input or
+/// reading fails.
 pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
     let folder = Path::new(file).parent().filter(|_| file != "-")?;
     bytes(folder.join(path).to_str()?).ok()
@@ -126,11 +129,12 @@ pub struct Overrides {
     /// The simulated time at which the run ends, such as 90s or 2h [default: the scenario's]
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    /// Override a field of the scenario, such as nodes.0.count=4 or queue=sjf (short for policies.queue=sjf). Repeatable
+    /// Override a field of the scenario, such as nodes.0.count=4 or queue=sjf (short for
+    /// policies.queue=sjf). Repeatable
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = parse_assignment)]
     sets: Vec<Assignment>,
-    /// Use a Rhai script as a policy, such as queue=mine.rhai; the families are queue, balance, place, retry and autoscaler.
-    /// Repeatable
+    /// Use a Rhai script as a policy, such as queue=mine.rhai; the families are queue, balance,
+    /// place, retry and autoscaler. Repeatable
     #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = ScriptFile::parse)]
     pub scripts: Vec<ScriptFile>,
 }
@@ -167,7 +171,8 @@ impl Overrides {
             .collect()
     }
 
-    /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name instead of its source.
+    /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name
+    /// instead of its source.
     pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
         let scripts = self.scripts.iter().flat_map(|file| {
             [(&*file.policy_path, &*file.name)].into_iter().chain(file.required_override())
@@ -189,7 +194,8 @@ pub struct LoadedScenario {
     pub config: RunConfig,
     /// Notes for the user, mainly about parts of the input that the scenario omits.
     pub notes: Vec<String>,
-    /// The shared run to compare against, if the source is a link with a fingerprint and nothing is overridden.
+    /// The shared run to compare against, if the source is a link with a fingerprint and nothing is
+    /// overridden.
     pub shared_run: Option<SharedRun>,
     /// The settings to compare, if the source is a link to a race (a side-by-side comparison).
     pub lanes: Vec<race::Setting>,
@@ -220,13 +226,15 @@ impl LoadedScenario {
     }
 }
 
-/// Loads a scenario from a link, standard input (`-`), a file (holding a link or any supported format), a folder, or the name of a built-in scenario.
+/// Loads a scenario from a link, standard input (`-`), a file (holding a link or any supported
+/// format), a folder, or the name of a built-in scenario.
 fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     if link::is_link(source) || source.starts_with('#') {
         return load_link(source, overrides);
     }
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
-    // A built-in scenario takes precedence over a folder, because names such as `playground` are common for folders. The folder can still be passed as `./playground`.
+    // A built-in scenario takes precedence over a folder, because names such as `playground` are
+    // common for folders. The folder can still be passed as `./playground`.
     if let Some((_, text)) =
         builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source))
     {
@@ -250,7 +258,8 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
 fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let map = ColumnMap::default();
     let opened = TableFile::open(source, TableContent::Tasks(&map))?;
-    // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
+    // The notes of a stored scenario may quote the header of a table, so its content must not
+    // decide on its format.
     let is_saved_scenario = opened.incoming.is_written_scenario();
     let name_for_detection = if is_saved_scenario && source == "-" { ".yaml" } else { source };
     let format = opened.is_workbook.then_some(Format::Csv);
@@ -293,7 +302,8 @@ fn load_folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenari
     Ok(loaded)
 }
 
-/// Loads the run that a link encodes, with the user's recorded inputs added to the scenario's script.
+/// Loads the run that a link encodes, with the user's recorded inputs added to the scenario's
+/// script.
 fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let run_link = RunLink::decode(source)?;
     let link = &run_link.link;

@@ -1,4 +1,5 @@
-//! Makes `--json` and `--format json` synonyms. A command declares one of them, and this module adds the other.
+//! Makes `--json` and `--format json` synonyms. A command declares one of them, and this module
+//! adds the other.
 
 use clap::{Arg, ArgAction, Command};
 
@@ -39,7 +40,8 @@ pub fn add_json_alias(command: Command) -> Command {
     }
 }
 
-/// Adds `alias` as an argument that conflicts with `declared`. The help lists it next to `declared`, under the default heading.
+/// Adds `alias` as an argument that conflicts with `declared`. The help lists it next to
+/// `declared`, under the default heading.
 fn add_alias(command: Command, declared: &Arg, alias: Arg) -> Command {
     let alias = alias.display_order(declared.get_display_order()).global(declared.is_global_set());
     command.next_help_heading(None).arg(alias.conflicts_with(declared.get_id()))

@@ -1,4 +1,5 @@
-//! The commands for experiments on distributed protocols (the "laboratory"): `hunt`, `explore`, `futures`, `draw`, and `run` when its input is an experiment.
+//! The commands for experiments on distributed protocols (the "laboratory"): `hunt`, `explore`,
+//! `futures`, `draw`, and `run` when its input is an experiment.
 
 mod draw;
 mod explore;
@@ -27,7 +28,8 @@ use switchyard::{builtin, hint, import, link};
 /// The input of a laboratory command, with its overrides.
 #[derive(Args)]
 struct Source {
-    /// A file, `-` for standard input, a link, or a name from `switchyard list experiment` or `list scenario`
+    /// A file, `-` for standard input, a link, or a name from `switchyard list experiment` or
+    /// `list scenario`
     subject: String,
     #[command(flatten)]
     overrides: Overrides,
@@ -44,7 +46,8 @@ impl Source {
     }
 }
 
-/// Adapts the help of an argument of [`Source`] for a command that does not accept scheduler scenarios.
+/// Adapts the help of an argument of [`Source`] for a command that does not accept scheduler
+/// scenarios.
 fn without_scenarios(arg: Arg, subject_help: &'static str) -> Arg {
     match arg.get_id().as_str() {
         "subject" => arg.help(subject_help),
@@ -78,11 +81,13 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Opens a file, a link or a built-in input, and applies `overrides`. A file takes precedence over a built-in of the same name.
+/// Opens a file, a link or a built-in input, and applies `overrides`. A file takes precedence over
+/// a built-in of the same name.
 pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
         let bytes = read_recording(source)?;
-        // Fall back to raw UTF-8, because an event's text may contain any character. ESC is still rejected: it starts a terminal colour code, which would be mistaken for part of a value.
+        // Fall back to raw UTF-8, because an event's text may contain any character. ESC is still
+        // rejected: it starts a terminal colour code, which would be mistaken for part of a value.
         let raw = || {
             str::from_utf8(&bytes)
                 .ok()
@@ -137,7 +142,8 @@ fn threads(requested: Option<NonZero<usize>>) -> usize {
     threads
 }
 
-/// Returns `data` as JSON if `as_json` is set, and otherwise `lines`, with spaces in place of control characters that a terminal would interpret.
+/// Returns `data` as JSON if `as_json` is set, and otherwise `lines`, with spaces in place of
+/// control characters that a terminal would interpret.
 fn format_output(
     as_json: bool,
     data: &impl Serialize,
@@ -159,7 +165,8 @@ fn save(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
-/// Returns the `requested` condition, or by default the first condition of `subject`. The default varies with the subject, so it is printed in a note.
+/// Returns the `requested` condition, or by default the first condition of `subject`. The default
+/// varies with the subject, so it is printed in a note.
 fn condition(requested: Option<&str>, subject: &LabInput) -> String {
     if let Some(requested) = requested {
         return requested.to_owned();

@@ -1,4 +1,5 @@
-//! `switchyard list`: policies, built-in scenarios, exercises, formats and metrics, read from their tables.
+//! `switchyard list`: policies, built-in scenarios, exercises, formats and metrics, read from their
+//! tables.
 
 use super::output;
 use anyhow::Result;
@@ -79,7 +80,8 @@ enum Listing {
     /// Formats that can be imported
     #[value(alias = "formats")]
     Format,
-    /// Metrics for `expect` and conditions. NAME and REASON are placeholders; STAT is mean, p50, p90, p95, p99 or max
+    /// Metrics for `expect` and conditions. NAME and REASON are placeholders; STAT is mean, p50,
+    /// p90, p95, p99 or max
     #[value(alias = "metrics")]
     Metric,
     /// The metrics that have no placeholder
@@ -89,7 +91,8 @@ enum Listing {
 
 /// An entry of a listing: one line, followed by optional detail lines.
 struct Item {
-    /// The heading under which the entry is listed, or an empty string if the listing has no groups.
+    /// The heading under which the entry is listed, or an empty string if the listing has no
+    /// groups.
     group: &'static str,
     key: String,
     description: String,
@@ -268,7 +271,8 @@ pub fn exercise_hint(word: &str) -> String {
     hint(word, &exercises().iter().map(|item| item.key.as_str()).collect::<Vec<_>>())
 }
 
-/// Returns the entry for a metric. The text shows its preferred name; the JSON has both the originally released `key` and the preferred `name`.
+/// Returns the entry for a metric. The text shows its preferred name; the JSON has both the
+/// originally released `key` and the preferred `name`.
 fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
     let name = plain_name(key);
     let alias = if name == key { String::new() } else { format!(", also {key}") };

@@ -1,4 +1,5 @@
-//! Documentation of the command line: the details shown below the arguments in `--help`, shell completion scripts and man pages.
+//! Documentation of the command line: the details shown below the arguments in `--help`, shell
+//! completion scripts and man pages.
 
 use super::{command, output};
 use anyhow::{Context as _, Result};
@@ -105,7 +106,8 @@ fn write_page(page: &clap_mangen::Man, file: Option<&Path>) -> Result<()> {
     Ok(out.flush()?)
 }
 
-/// Moves the examples from `before_help` to `after_help`, recursively, because man pages omit `before_help`.
+/// Moves the examples from `before_help` to `after_help`, recursively, because man pages omit
+/// `before_help`.
 fn with_examples_last(command: Command) -> Command {
     let parts = [command.get_before_help(), command.get_after_help()];
     let parts: Vec<_> = parts.into_iter().flatten().map(ToString::to_string).collect();

@@ -1,6 +1,9 @@
 //! The memory limit, `--max-memory`, which the global allocator enforces.
 //!
-//! Tasks, messages, log entries and the rows of an export can all pile up, in any command. The allocator counts them all, and exits with a message and code 1 before the process would be killed or abort. Memory that grows only in proportion to a size-limited input is allowed on top of the limit. SQLite's memory and the threads' stacks are not counted.
+//! Tasks, messages, log entries and the rows of an export can all pile up, in any command. The
+//! allocator counts them all, and exits with a message and code 1 before the process would be
+//! killed or abort. Memory that grows only in proportion to a size-limited input is allowed on top
+//! of the limit. SQLite's memory and the threads' stacks are not counted.
 
 #![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait
 
@@ -19,9 +22,11 @@ const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
 pub const DEFAULT: Size = Size(2 * GB);
 
-/// The allowance in bytes for each task listed in the input: enough for its copies when 6 settings are run side by side.
+/// The allowance in bytes for each task listed in the input: enough for its copies when 6 settings
+/// are run side by side.
 const LISTED_TASK_BYTES: u64 = 8_000;
-/// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid contention.
+/// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid
+/// contention.
 const BATCH: i64 = 1 << 16;
 
 static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
@@ -33,7 +38,8 @@ static ALLOCATED: AtomicI64 = AtomicI64::new(0);
 static IS_EXITING: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
-    /// The bytes that this thread has not yet added to `ALLOCATED`. The cell has no destructor, so using it does not allocate.
+    /// The bytes that this thread has not yet added to `ALLOCATED`. The cell has no destructor, so
+    /// using it does not allocate.
     static UNCOUNTED: Cell<i64> = const { Cell::new(0) };
 }
 
@@ -78,7 +84,8 @@ pub fn set_limit(size: Size) {
     LIMIT.store(size.0, Relaxed);
 }
 
-/// Returns the flag that passes the current limit to another process, or `None` if the limit is the default.
+/// Returns the flag that passes the current limit to another process, or `None` if the limit is the
+/// default.
 pub fn limit_flag() -> Option<String> {
     (limit() != DEFAULT).then(|| format!("--max-memory={}", limit()))
 }
@@ -95,7 +102,8 @@ pub fn allow_extra_bytes(bytes: u64) {
     let _ = ALLOWANCE.fetch_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
 }
 
-/// Allows an extra eighth of the limit for each thread after the first. Must be called before [`allow_tasks`].
+/// Allows an extra eighth of the limit for each thread after the first. Must be called before
+/// [`allow_tasks`].
 pub fn allow_threads(threads: usize) {
     THREADS.store(threads as u64, Relaxed);
     allow_extra_bytes((limit().0 / 8).saturating_mul(threads.saturating_sub(1) as u64));
@@ -181,13 +189,15 @@ fn out_of_memory() {
     exit_with(format_args!(
         "this needs {megabytes}MB of memory or more{CAUSE}: the system has no more, whatever --max-memory allows"
     ));
-    // Another thread is already exiting. Wait, because returning a null pointer would abort before its message is printed.
+    // Another thread is already exiting. Wait, because returning a null pointer would abort before
+    // its message is printed.
     std::thread::sleep(Duration::from_secs(5));
 }
 
 const CAUSE: &str = " (as when tasks arrive faster than they end)";
 
-/// Prints `message` as an error and exits with code 1. Returns only if the process is already exiting.
+/// Prints `message` as an error and exits with code 1. Returns only if the process is already
+/// exiting.
 fn exit_with(message: fmt::Arguments) {
     if IS_EXITING.swap(true, Relaxed) {
         return;

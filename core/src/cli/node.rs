@@ -1,8 +1,10 @@
-//! `switchyard node`: a linearizable key-value node that speaks Maelstrom's protocol on standard input and output.
+//! `switchyard node`: a linearizable key-value node that speaks Maelstrom's protocol on standard
+//! input and output.
 //!
-//! The node hosts the same protocol code as the simulator, under the contract in [`switchyard::consensus`]. It handles a
-//! batch of input, syncs its log once, and only then prints the messages that the batch produced. `host` connects the
-//! replica to the other modules. The members are fixed, and the node trusts its peers.
+//! The node hosts the same protocol code as the simulator, under the contract in
+//! [`switchyard::consensus`]. It handles a batch of input, syncs its log once, and only then prints
+//! the messages that the batch produced. `host` connects the replica to the other modules. The
+//! members are fixed, and the node trusts its peers.
 
 mod options;
 mod store;

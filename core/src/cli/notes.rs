@@ -1,4 +1,5 @@
-//! Notes (warnings) about a command's input. They are printed to standard error and included in the JSON output.
+//! Notes (warnings) about a command's input. They are printed to standard error and included in the
+//! JSON output.
 
 use super::output;
 use serde::Serialize;
@@ -21,14 +22,16 @@ pub struct WithNotes<'a, T> {
     pub notes: &'a [LaneNote],
 }
 
-/// Prints and returns the notes on input that the scenario omits, followed by the notes on scenario settings that have no effect.
+/// Prints and returns the notes on input that the scenario omits, followed by the notes on scenario
+/// settings that have no effect.
 pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note> {
     let notes: Vec<_> = input_notes(input).chain(scenario_notes).collect();
     notes.iter().for_each(output::note);
     notes
 }
 
-/// Prints and returns the notes on the input and on each named variant of a scenario. A note that all variants share is reported once.
+/// Prints and returns the notes on the input and on each named variant of a scenario. A note that
+/// all variants share is reported once.
 pub fn report_lane_notes<'a>(
     input: &[String],
     lanes: impl Iterator<Item = (&'a String, &'a RunConfig)>,

@@ -1,6 +1,7 @@
 //! Output: results go to a file or standard output, notes to standard error.
 //!
-//! A closed pipe (`| head`) is not treated as a write error. The remaining output is discarded, so that the command still finishes with its normal exit code.
+//! A closed pipe (`| head`) is not treated as a write error. The remaining output is discarded, so
+//! that the command still finishes with its normal exit code.
 
 pub mod guard;
 mod replacement;
@@ -19,7 +20,8 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
 
-/// Opens `file` for overwriting, or standard output if it is `None`. A regular file keeps its old content until `flush` is called, so call `flush` only after the last write.
+/// Opens `file` for overwriting, or standard output if it is `None`. A regular file keeps its old
+/// content until `flush` is called, so call `flush` only after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
     let Some(file) = file else { return Ok(Box::new(BufWriter::new(Pipe(io::stdout().lock())))) };
     guard::protect(file, guard::Role::Output);
@@ -36,7 +38,8 @@ pub fn is_pipe_closed() -> bool {
     IS_PIPE_CLOSED.load(Relaxed)
 }
 
-/// Writes a line to standard error. A failure is ignored, because there is nowhere else to report it.
+/// Writes a line to standard error. A failure is ignored, because there is nowhere else to report
+/// it.
 pub fn eprint_line(line: impl Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }
@@ -46,7 +49,8 @@ pub fn note(sentence: impl Display) {
     eprint_line(format_args!("note: {sentence}"));
 }
 
-/// Prints a note if `file` is written in the default format although its extension names another. The default format is the first variant of `F`.
+/// Prints a note if `file` is written in the default format although its extension names another.
+/// The default format is the first variant of `F`.
 pub fn warn_if_extension_differs<F: ValueEnum>(file: Option<&Path>, format: &F) {
     let name = |format: &F| {
         format.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
@@ -123,7 +127,8 @@ fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
     }
 }
 
-/// Removes the temporary output file and kills child processes. Call it before exiting without running destructors.
+/// Removes the temporary output file and kills child processes. Call it before exiting without
+/// running destructors.
 pub fn remove_unfinished() {
     #[cfg(unix)]
     signal::kill_groups();
@@ -135,7 +140,8 @@ pub fn print(text: &str) -> Result<()> {
     write(None, &escape_controls(text))
 }
 
-/// Returns `text` with all control characters except line feeds escaped, so that a terminal does not interpret them.
+/// Returns `text` with all control characters except line feeds escaped, so that a terminal does
+/// not interpret them.
 pub fn escape_controls(text: &str) -> String {
     let mut escaped = String::new();
     for ch in text.chars() {
@@ -148,13 +154,15 @@ pub fn escape_controls(text: &str) -> String {
     escaped
 }
 
-/// Formats `header` and `rows` as a table in which each column is as wide as its widest cell, up to 200 characters.
+/// Formats `header` and `rows` as a table in which each column is as wide as its widest cell, up to
+/// 200 characters.
 pub fn table<const N: usize>(header: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
     align_columns(&rows, "  ", 200)
 }
 
-/// Formats rows of equal length as aligned lines, with `gap` between the columns. No column is padded beyond `max_width`.
+/// Formats rows of equal length as aligned lines, with `gap` between the columns. No column is
+/// padded beyond `max_width`.
 pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> String {
     let width = |column: usize| {
         rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(max_width)
@@ -168,7 +176,8 @@ pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> Strin
     rows.iter().map(line).collect()
 }
 
-/// Serialises `data` as JSON, also escaping the control characters from U+007F on. JSON allows those unescaped, but a terminal interprets them.
+/// Serialises `data` as JSON, also escaping the control characters from U+007F on. JSON allows
+/// those unescaped, but a terminal interprets them.
 pub fn json(data: &impl Serialize) -> Result<String> {
     Ok(escape_controls(&serde_json::to_string(data)?))
 }

@@ -8,7 +8,8 @@ use std::io::{self, Write};
 use switchyard::export::document;
 use switchyard::scenario::Scenario;
 
-/// The provenance of an output. Wraps the library's `document::MadeBy` with methods that embed it in each output format.
+/// The provenance of an output. Wraps the library's `document::MadeBy` with methods that embed it
+/// in each output format.
 #[derive(Serialize)]
 #[serde(transparent)]
 pub struct Provenance<'a> {
@@ -19,7 +20,8 @@ pub struct Provenance<'a> {
 }
 
 impl<'a> Provenance<'a> {
-    /// Creates the provenance of a run. `scenario` is `None` for a protocol experiment, which has no policies.
+    /// Creates the provenance of a run. `scenario` is `None` for a protocol experiment, which has
+    /// no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
         Self::from_overrides(source, [overrides.pairs(), overrides.shown_pairs()], scenario)
     }
@@ -44,7 +46,8 @@ impl<'a> Provenance<'a> {
         }
     }
 
-    /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON. A column is used because CSV has no comments.
+    /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON.
+    /// A column is used because CSV has no comments.
     pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
         let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
         Ok(CsvColumnWriter {
@@ -54,7 +57,8 @@ impl<'a> Provenance<'a> {
         })
     }
 
-    /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line would be mistaken for an event.
+    /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line
+    /// would be mistaken for an event.
     pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
         Ok(JsonFieldWriter { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
     }

@@ -1,4 +1,5 @@
-//! `switchyard race`: runs the same tasks under several settings ("lanes") and compares them, optionally at increasing load.
+//! `switchyard race`: runs the same tasks under several settings ("lanes") and compares them,
+//! optionally at increasing load.
 
 use super::input::{self, Overrides};
 use super::provenance::Provenance;
@@ -14,20 +15,23 @@ use switchyard::race::{self, Axis, Race, Refused, Setting, Sweep};
 
 #[derive(Args)]
 pub struct Options {
-    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input, the key of a built-in
-    /// scenario, or a shared link
+    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input,
+    /// the key of a built-in scenario, or a shared link
     scenario: String,
-    /// Add a lane for each value, such as queue=fcfs,sjf,mine.rhai. If repeated, a lane for each combination; at most 6 lanes
-    /// [default: the lanes of a shared race, the scenario's `lanes`, or the protocols under its `compare`]
+    /// Add a lane for each value, such as queue=fcfs,sjf,mine.rhai. If repeated, a lane for each
+    /// combination; at most 6 lanes [default: the lanes of a shared race, the scenario's `lanes`,
+    /// or the protocols under its `compare`]
     #[arg(long = "policy", value_name = "PATH=VALUES", value_parser = race::axis)]
     axes: Vec<Axis>,
     /// Add one lane, such as queue=sjf,balance=geo, or as-is for the unchanged scenario. Repeatable
     #[arg(long = "lane", value_name = "PATH=VALUE,...", value_parser = race::setting)]
     lanes: Vec<Setting>,
-    /// Repeat the race at rising offered load: 0.1..0.95, 0.1..0.95/10 for 10 loads, or 0.5,0.8. Needs random arrivals
+    /// Repeat the race at rising offered load: 0.1..0.95, 0.1..0.95/10 for 10 loads, or 0.5,0.8.
+    /// Needs random arrivals
     #[arg(long = "load", visible_alias = "sweep", value_name = "LOADS", value_parser = parse_loads)]
     sweep: Option<Loads>,
-    /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them [default: 1; 5 with --load]
+    /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them
+    /// [default: 1; 5 with --load]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     seeds: Option<u32>,
     /// Also show the median, p99 and maximum of each metric over the seeds
@@ -79,7 +83,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let scenario = &loaded.config.scenario;
     let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
-    // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are untrusted.
+    // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are
+    // untrusted.
     settings
         .iter_mut()
         .try_for_each(|setting| scripts::inline_script_files(setting, input::decoded_text))?;
@@ -114,7 +119,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     match &options.sweep {
         None => {
             if backlog::check_offered(scenario).is_err() {
-                // The base scenario is overloaded, but each lane's policies may still shed the load.
+                // The base scenario is overloaded, but each lane's policies may still shed the
+                // load.
                 lanes
                     .iter()
                     .try_for_each(|lane| backlog::check_offered(&lane.config.scenario))
@@ -171,7 +177,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Runs `work` with a progress bar. `work` receives a callback for reporting the completed fraction.
+/// Runs `work` with a progress bar. `work` receives a callback for reporting the completed
+/// fraction.
 fn with_progress<T>(
     work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>,
 ) -> Result<T, Refused> {
@@ -196,7 +203,8 @@ fn print(
 }
 
 impl Options {
-    /// Returns the lanes from the flags: every combination of the `--policy` values, followed by each `--lane`.
+    /// Returns the lanes from the flags: every combination of the `--policy` values, followed by
+    /// each `--lane`.
     fn settings(&self) -> Result<Vec<Setting>, String> {
         let mut settings =
             if self.axes.is_empty() { Vec::new() } else { race::product(&self.axes)? };

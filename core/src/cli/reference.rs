@@ -1,11 +1,13 @@
-//! The manual's reference of commands, generated from clap. `BLESS=1 cargo test -p switchyard --features cli --bin switchyard`
-//! writes it to `static/manual/commands.md`, where the site reads it.
+//! The manual's reference of commands, generated from clap.
+//! `BLESS=1 cargo test -p switchyard --features cli --bin switchyard` writes it to
+//! `static/manual/commands.md`, where the site reads it.
 
 use super::help::DOCUMENTATION;
 use clap::{Arg, Command, Id};
 use std::path::Path;
 
-/// Returns the Markdown section of `command`, followed by those of its subcommands. The `inherited` arguments are omitted, because a parent's section lists them.
+/// Returns the Markdown section of `command`, followed by those of its subcommands. The `inherited`
+/// arguments are omitted, because a parent's section lists them.
 fn section(command: &mut Command, name: &str, level: &str, inherited: &[Id]) -> String {
     let about = command
         .get_long_about()

@@ -31,16 +31,17 @@ use switchyard::world::World;
 
 #[derive(Args)]
 pub struct Options {
-    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input, the key of a built-in
-    /// scenario or experiment, or a shared link. Or a folder or several files: Kubernetes manifests, or Compose files of which
-    /// the later override the earlier
+    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input,
+    /// the key of a built-in scenario or experiment, or a shared link. Or a folder or several
+    /// files: Kubernetes manifests, or Compose files of which the later override the earlier
     #[arg(required = true, value_name = "SCENARIO")]
     sources: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
     #[command(flatten)]
     columns: input::Columns,
-    /// Stop as soon as this condition holds, such as 'two leaders', 'queue of w3 > 10' or 'on leader change'
+    /// Stop as soon as this condition holds, such as 'two leaders', 'queue of w3 > 10' or 'on
+    /// leader change'
     #[arg(long, value_name = "CONDITION")]
     stop_when: Option<String>,
     /// The output format
@@ -52,7 +53,8 @@ pub struct Options {
     /// Add the run to this SQLite database, which is created if it is missing
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
-    /// With --store: also store the events of each task and message, which is many times larger and slower
+    /// With --store: also store the events of each task and message, which is many times larger and
+    /// slower
     #[arg(long, requires = "store")]
     all_events: bool,
     #[command(flatten)]
@@ -335,7 +337,9 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
     })
 }
 
-/// Returns the exit code: 1 if an expectation is unmet, 3 if safety or liveness was violated unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text summary goes to standard output.
+/// Returns the exit code: 1 if an expectation is unmet, 3 if safety or liveness was violated
+/// unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text
+/// summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
     let mut violations = report
         .claims

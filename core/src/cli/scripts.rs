@@ -47,7 +47,8 @@ impl ScriptFile {
             .map_err(|error| format!("{error:#}"))
     }
 
-    /// Loads the script file named by an override such as `policies.queue=mine.rhai`, using `read` to get its text. Returns `None` if the override names no script file.
+    /// Loads the script file named by an override such as `policies.queue=mine.rhai`, using `read`
+    /// to get its text. Returns `None` if the override names no script file.
     pub fn from_override(
         path: &str,
         value: &str,
@@ -67,7 +68,8 @@ impl ScriptFile {
         switchyard::scenario::Policies::script_override(self.role)
     }
 
-    /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which apply only to its original policies.
+    /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which
+    /// apply only to its original policies.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         [(&*self.policy_path, &*self.policy), ("expect", "{}")]
             .into_iter()
@@ -127,7 +129,8 @@ pub fn show_output(world: &World, lane: Option<&str>) {
     }
 }
 
-/// Prints the script output of each compared variant (lane) under its first seed. A race does not retain its simulations, so each lane that may print is run an extra time.
+/// Prints the script output of each compared variant (lane) under its first seed. A race does not
+/// retain its simulations, so each lane that may print is run an extra time.
 pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
         let mut world = World::from_config(&lane.config)?;
@@ -137,7 +140,8 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     Ok(())
 }
 
-/// Returns a note that script output is suppressed, if any scenario may print. Used by commands with too many runs to show it.
+/// Returns a note that script output is suppressed, if any scenario may print. Used by commands
+/// with too many runs to show it.
 pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
     scenarios
         .any(may_print)

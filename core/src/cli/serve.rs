@@ -1,4 +1,6 @@
-//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file, link or built-in scenario in it. The server writes nothing, and exposes only the site's files and those of the [`subject`].
+//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file,
+//! link or built-in scenario in it. The server writes nothing, and exposes only the site's files
+//! and those of the [`subject`].
 
 mod subject;
 mod files;
@@ -13,16 +15,19 @@ use std::{env, thread};
 use subject::Subject;
 use switchyard_serve::{Server, listen, open_browser, uncached_site_file};
 
-/// The port used whenever it is free. A stable port matters because browser storage, such as saved runs, is tied to it.
+/// The port used whenever it is free. A stable port matters because browser storage, such as saved
+/// runs, is tied to it.
 const DEFAULT_PORT: u16 = 8080;
 const SITE_VARIABLE: &str = "SWITCHYARD_SITE_DIR";
-/// The possible locations of the site, relative to the executable's folder: in the release archive, in a pip installation, and in a `pip --user` installation on Windows.
+/// The possible locations of the site, relative to the executable's folder: in the release archive,
+/// in a pip installation, and in a `pip --user` installation on Windows.
 const SITE_LOCATIONS: [&str; 3] =
     ["site", "../share/switchyard/site", "../../share/switchyard/site"];
 
 #[derive(Args)]
 pub struct Options {
-    /// What to open: a scenario, a database, a history, the store of `switchyard test`, a built-in's name or a link
+    /// What to open: a scenario, a database, a history, the store of `switchyard test`, a
+    /// built-in's name or a link
     file: Option<String>,
     /// The port on 127.0.0.1; 0 takes any free one [default: 8080 if it is free]
     #[arg(long)]
@@ -30,7 +35,8 @@ pub struct Options {
     /// Do not open a browser
     #[arg(long)]
     no_open: bool,
-    /// The folder of the site [default: $SWITCHYARD_SITE_DIR, or the one that came with this program]
+    /// The folder of the site [default: $SWITCHYARD_SITE_DIR, or the one that came with this
+    /// program]
     #[arg(long, value_name = "FOLDER")]
     site: Option<PathBuf>,
 }

@@ -1,6 +1,7 @@
 //! The database of runs and sweeps: a single SQLite file with a versioned schema.
 //!
-//! Writes use transactions and a write-ahead log, so readers never wait and a killed process loses at most its last batch.
+//! Writes use transactions and a write-ahead log, so readers never wait and a killed process loses
+//! at most its last batch.
 
 mod insert;
 mod writer;
@@ -67,13 +68,15 @@ fn connect(file: &Path, flags: OpenFlags) -> Result<Connection> {
     Ok(db)
 }
 
-/// Returns whether `error` suggests that the write-ahead log's files could not be created, which even a reader has to do.
+/// Returns whether `error` suggests that the write-ahead log's files could not be created, which
+/// even a reader has to do.
 fn is_wal_missing(error: &anyhow::Error) -> bool {
     let code = error.downcast_ref().and_then(rusqlite::Error::sqlite_error_code);
     matches!(code, Some(ErrorCode::ReadOnly | ErrorCode::CannotOpen))
 }
 
-/// Opens the database read-only, without its write-ahead log or locks. This is safe because an active writer would have created the log.
+/// Opens the database read-only, without its write-ahead log or locks. This is safe because an
+/// active writer would have created the log.
 fn open_immutable(file: &Path) -> Result<Connection> {
     let file = fs::canonicalize(file)?;
     let mut log = file.clone().into_os_string();
@@ -91,7 +94,8 @@ fn open_immutable(file: &Path) -> Result<Connection> {
     Ok(Connection::open_with_flags(format!("file:{escaped}?immutable=1"), flags)?)
 }
 
-/// Enables the write-ahead log, retrying while the database is busy. SQLite does not wait for the lock that this needs, and runs that start together all request it.
+/// Enables the write-ahead log, retrying while the database is busy. SQLite does not wait for the
+/// lock that this needs, and runs that start together all request it.
 fn enable_wal(db: &Connection) -> Result<()> {
     const PAUSE: Duration = Duration::from_millis(20);
     for _ in 0..BUSY_TIMEOUT.as_millis() / PAUSE.as_millis() {
@@ -113,7 +117,8 @@ fn version(db: &Connection, migrations: &[&str]) -> Result<usize> {
     if (application, version, tables) == (0, 0, 0) {
         return Ok(0);
     }
-    // The output of sqlite3's `.dump` has the tables but not the header. A future migration must distinguish its dumps from these version 1 dumps.
+    // The output of sqlite3's `.dump` has the tables but not the header. A future migration must
+    // distinguish its dumps from these version 1 dumps.
     if (application, version) == (0, 0)
         && Table::all().all(|table| db.table_exists(None, table.name()) == Ok(true))
     {

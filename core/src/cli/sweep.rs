@@ -1,6 +1,9 @@
-//! `switchyard sweep`: runs every combination of settings and seeds, on all cores or split into parts on a cluster. `switchyard merge` joins the parts.
+//! `switchyard sweep`: runs every combination of settings and seeds, on all cores or split into
+//! parts on a cluster. `switchyard merge` joins the parts.
 //!
-//! A trial is one run of one setting with one seed. Its result is a pure function of that pair, which is also its key in the database. So it does not matter where, when or how often a trial ran: the sweep's result is computed from the trials in seed order.
+//! A trial is one run of one setting with one seed. Its result is a pure function of that pair,
+//! which is also its key in the database. So it does not matter where, when or how often a trial
+//! ran: the sweep's result is computed from the trials in seed order.
 
 mod chart;
 mod conclusion;
@@ -28,20 +31,22 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use trials::Trials;
 
-/// The maximum number of parts, which is Kubernetes' limit for an indexed Job that counts failures per index.
+/// The maximum number of parts, which is Kubernetes' limit for an indexed Job that counts failures
+/// per index.
 const PARTS_MAX: u32 = 100_000;
 
 #[derive(Args)]
 pub struct Options {
     /// The plan: a YAML file that names a scenario, the fields to vary, and the number of seeds
     plan: PathBuf,
-    /// Use a Rhai script as a policy in every setting, such as queue=mine.rhai. To compare scripts, name their files under the
-    /// plan's `vary`. Repeatable
+    /// Use a Rhai script as a policy in every setting, such as queue=mine.rhai. To compare scripts,
+    /// name their files under the plan's `vary`. Repeatable
     #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = ScriptFile::parse)]
     scripts: Vec<ScriptFile>,
     #[command(flatten)]
     columns: super::input::Columns,
-    /// The SQLite database. Trials that it already has are not run again [default: the plan's name with .db]
+    /// The SQLite database. Trials that it already has are not run again [default: the plan's name
+    /// with .db]
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
     /// The number of trials that run in parallel [default: 1 per core]
@@ -53,7 +58,8 @@ pub struct Options {
     /// Also show the median, p99 and maximum of each metric over the seeds
     #[arg(long, conflicts_with = "part")]
     percentiles: bool,
-    /// Run only part K of N of the seeds, such as 3/40, and print no result. 0/40 is the same as 40/40
+    /// Run only part K of N of the seeds, such as 3/40, and print no result. 0/40 is the same as
+    /// 40/40
     #[arg(long, value_name = "K/N", value_parser = parse_part, conflicts_with_all = ["on", "output", "chart", "format"])]
     part: Option<Part>,
     /// Run the sweep in parts on a cluster [default: on this machine]
@@ -154,7 +160,8 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(file_name)?;
     output::eprint_line(format_args!("ran {trial_count} trials, stored in {}", file.display()));
     if options.part.is_some() {
-        // Expectations are checked only for the complete sweep, because a cluster would retry a part that exits with a failure.
+        // Expectations are checked only for the complete sweep, because a cluster would retry a
+        // part that exits with a failure.
         return Ok(ExitCode::SUCCESS);
     }
     let expectations =

@@ -1,6 +1,8 @@
-//! `switchyard test`: runs a user's program as the nodes of a distributed system, with the workloads and exit codes of Maelstrom, Jepsen's test workbench.
+//! `switchyard test`: runs a user's program as the nodes of a distributed system, with the
+//! workloads and exit codes of Maelstrom, Jepsen's test workbench.
 //!
-//! The test harness is [`switchyard::lab::workbench`]. This module adds what the harness must not depend on: processes, files and the wall clock.
+//! The test harness is [`switchyard::lab::workbench`]. This module adds what the harness must not
+//! depend on: processes, files and the wall clock.
 
 mod log;
 mod process;
@@ -52,7 +54,9 @@ pub fn test(options: &Options) -> ExitCode {
     }))
 }
 
-/// Returns the tests to run and the `--replay` script, if any. A script brings its own faults, so only one of a challenge's tests is kept: the last if the script has faults, and otherwise the first, which has the thresholds.
+/// Returns the tests to run and the `--replay` script, if any. A script brings its own faults, so
+/// only one of a challenge's tests is kept: the last if the script has faults, and otherwise the
+/// first, which has the thresholds.
 fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };
@@ -92,7 +96,8 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
     Ok(code)
 }
 
-/// Runs every test with every seed, stopping at the first run that is not valid, and returns the exit code. `folder` receives the first run's files.
+/// Runs every test with every seed, stopping at the first run that is not valid, and returns the
+/// exit code. `folder` receives the first run's files.
 fn run_all(
     session: &mut Session,
     tests: &[Test],
@@ -165,7 +170,8 @@ impl Session<'_> {
         self.conclude(&outcome, &stopwatch, folder)
     }
 
-    /// Tries up to `count` seeds and shrinks the first invalid run. If none is invalid, the last run is saved.
+    /// Tries up to `count` seeds and shrinks the first invalid run. If none is invalid, the last
+    /// run is saved.
     fn search_seeds(&mut self, test: &Test, count: u64, folder: &RunFolder) -> Result<u8> {
         let stopwatch = Stopwatch::start();
         let mut tried = 0;

@@ -111,7 +111,8 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     let assignment = Assignment::parse(&text)
         .map_err(with_advice)
         .with_context(|| format!("the exercise {source:.60}"))?;
-    // Skip the notes for a coding exercise, whose scenario is incomplete without a student's script.
+    // Skip the notes for a coding exercise, whose scenario is incomplete without a student's
+    // script.
     if assignment.coding().is_none() {
         assignment.config().notes().iter().for_each(output::note);
     }
@@ -136,7 +137,8 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
         .grade_with(&additions, link.inputs())
         .map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
     let solved = grade.is_solved(exercise);
-    // A completion code for a per-student seed needs the student's ID, which a link does not contain.
+    // A completion code for a per-student seed needs the student's ID, which a link does not
+    // contain.
     let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;
     let code =
         earns_code.then(|| assignment.code(link.inputs())).transpose().context("it is solved")?;
@@ -198,7 +200,8 @@ impl Report {
     }
 }
 
-/// Converts the rejection of a code for the exercise `expected` into an error. `Refused::Unknown` here means that the code is for a different exercise.
+/// Converts the rejection of a code for the exercise `expected` into an error. `Refused::Unknown`
+/// here means that the code is for a different exercise.
 pub(super) fn explain(rejection: Refused, expected: &str) -> Error {
     match rejection {
         Refused::Unknown(name) => anyhow!("the code is for {name}, not for {expected}"),

@@ -17,18 +17,23 @@ use switchyard::clock::{Duration, Time};
 use switchyard::scenario::Scenario;
 use switchyard::world::World;
 
-/// The maximum `--start` in Unix seconds, the year 2200. Timestamps in nanoseconds must fit in 63 bits.
+/// The maximum `--start` in Unix seconds, the year 2200. Timestamps in nanoseconds must fit in 63
+/// bits.
 const START_MAX: u64 = 7_258_118_400;
-/// The age of the newest backfilled sample. Prometheus drops those samples of its head block (up to 3 hours) that are older than the end of its newest block on disk. The fourth hour allows for a server that was stopped meanwhile.
+/// The age of the newest backfilled sample. Prometheus drops those samples of its head block (up to
+/// 3 hours) that are older than the end of its newest block on disk. The fourth hour allows for a
+/// server that was stopped meanwhile.
 const BACKFILL_AGE_SECONDS: u64 = 4 * 3_600;
-/// The scrape interval that the dashboard assumes. Many runs are shorter than Prometheus's default of a minute.
+/// The scrape interval that the dashboard assumes. Many runs are shorter than Prometheus's default
+/// of a minute.
 const SCRAPE_INTERVAL: &str = "1s";
 
 #[derive(Args)]
 #[group(id = "watching")]
 #[command(next_help_heading = "Monitoring")]
 pub struct Options {
-    /// Serve the run's metrics to Prometheus at this address, such as 127.0.0.1:9464, and run in real time
+    /// Serve the run's metrics to Prometheus at this address, such as 127.0.0.1:9464, and run in
+    /// real time
     #[arg(long, value_name = "ADDRESS")]
     pub metrics: Option<SocketAddr>,
     /// With --metrics: simulated seconds per real second
@@ -40,8 +45,9 @@ pub struct Options {
     /// For openmetrics: simulated time between samples. It doubles whenever a run has too many
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = parse_interval)]
     every: Duration,
-    /// For openmetrics and otlp: when the run begins, as Unix time in seconds. By default, traces end now, and
-    /// metrics 4 hours ago: newer ones would make Prometheus drop its own recent samples
+    /// For openmetrics and otlp: when the run begins, as Unix time in seconds. By default, traces
+    /// end now, and metrics 4 hours ago: newer ones would make Prometheus drop its own recent
+    /// samples
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(..=START_MAX))]
     start: Option<u64>,
 }
@@ -51,7 +57,8 @@ fn parse_speed(text: &str) -> Result<f64, String> {
     speed.ok_or_else(|| "expected a number from 0.001 to 1e9, such as 60".to_owned())
 }
 
-/// Parses a sampling interval, which must be in whole milliseconds because that is Prometheus's resolution.
+/// Parses a sampling interval, which must be in whole milliseconds because that is Prometheus's
+/// resolution.
 fn parse_interval(text: &str) -> Result<Duration, String> {
     let interval = text
         .parse()
@@ -61,12 +68,14 @@ fn parse_interval(text: &str) -> Result<Duration, String> {
 }
 
 impl Options {
-    /// Returns the Unix time in microseconds at which exported traces start, for a run that ends at `end`.
+    /// Returns the Unix time in microseconds at which exported traces start, for a run that ends at
+    /// `end`.
     pub fn epoch(&self, end: Time) -> u64 {
         self.epoch_before(wall_clock::seconds_since_1970(), end)
     }
 
-    /// Returns the Unix time in microseconds at which backfilled metrics start, for a run that ends at `end`.
+    /// Returns the Unix time in microseconds at which backfilled metrics start, for a run that ends
+    /// at `end`.
     pub fn backfill_epoch(&self, end: Time) -> u64 {
         self.epoch_before(
             wall_clock::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS),
@@ -80,7 +89,8 @@ impl Options {
     }
 }
 
-/// A periodic sampler of a run's metrics, for the OpenMetrics export and the live Prometheus endpoint.
+/// A periodic sampler of a run's metrics, for the OpenMetrics export and the live Prometheus
+/// endpoint.
 pub struct Monitor {
     /// The labels of `switchyard_run_info`.
     info_labels: String,
@@ -106,7 +116,8 @@ impl Monitor {
         self.history = Some(MetricsHistory::new(options.every));
     }
 
-    /// Returns the simulated time of the next sample. If metrics are served live, first waits until real time has caught up with it.
+    /// Returns the simulated time of the next sample. If metrics are served live, first waits until
+    /// real time has caught up with it.
     pub fn next_sample(&self) -> Option<Time> {
         let due = self
             .history

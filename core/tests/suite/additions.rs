@@ -1,4 +1,5 @@
-//! Tests that the scenario keys stored outside `Scenario`, in `RunConfig`'s additions, survive files, overrides, links, databases, races and sweeps.
+//! Tests that the scenario keys stored outside `Scenario`, in `RunConfig`'s additions, survive
+//! files, overrides, links, databases, races and sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -10,7 +11,8 @@ use switchyard::link::{self, RunLink};
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::session::Session;
 
-/// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs 4-5, does I/O until 9, and runs 10-11. Without context switches, P2 would run 3-4 and 8-9.
+/// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs
+/// 4-5, does I/O until 9, and runs 10-11. Without context switches, P2 would run 3-4 and 8-9.
 const EXAM: &str = "version: 1
 context_switch: 1s
 nodes: [{}]

@@ -1,4 +1,5 @@
-//! Checks capacity planning against queueing theory: Erlang's formulas, a Jackson network, and the search for the minimum number of servers.
+//! Checks capacity planning against queueing theory: Erlang's formulas, a Jackson network, and the
+//! search for the minimum number of servers.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -50,7 +51,8 @@ fn search(text: &str, start: u32, metric: &str) -> Findings {
     search_concurrently(text, start, metric, 1)
 }
 
-/// Searches for the minimum server count with `concurrency` trials at a time. Each batch finishes in reverse order of urgency.
+/// Searches for the minimum server count with `concurrency` trials at a time. Each batch finishes
+/// in reverse order of urgency.
 fn search_concurrently(text: &str, start: u32, metric: &str, concurrency: usize) -> Findings {
     let plan =
         FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
@@ -147,7 +149,8 @@ fn a_jackson_network_has_the_means_of_its_stations() {
     assert_within_intervals(text, names, [a, b, c, a + b + 0.3 * c]);
 }
 
-/// Patience and service time have the same mean here, so the number of callers in the system is that of M/M/∞, and each waiting caller abandons at rate 1.
+/// Patience and service time have the same mean here, so the number of callers in the system is
+/// that of M/M/∞, and each waiting caller abandons at rate 1.
 #[test]
 fn abandonment_rate_matches_erlang_a() {
     let text =

@@ -40,7 +40,8 @@ fn run_ok(args: &[&str], stdin: &str) -> String {
     text(&output.stdout)
 }
 
-/// Runs a command, asserts that it exits with `code` and prints no result, and returns its standard error.
+/// Runs a command, asserts that it exits with `code` and prints no result, and returns its standard
+/// error.
 #[track_caller]
 fn run_err(args: &[&str], stdin: &[u8], code: i32) -> String {
     let output = call(args, stdin);
@@ -664,7 +665,8 @@ fn load_sweep_names_no_winner_without_a_significant_difference() {
     assert_eq!(summary.matches('*').count(), 1, "only the legend has one: {summary}");
 }
 
-/// A scenario for comparing one double-speed server with two servers. The fast server wins at low load; two servers win when short tasks would wait behind long ones.
+/// A scenario for comparing one double-speed server with two servers. The fast server wins at low
+/// load; two servers win when short tasks would wait behind long ones.
 const FAST_OR_TWO: &str = "version: 1
 nodes: [{}]
 policies: {binding: late}

@@ -12,8 +12,8 @@ use switchyard::world::World;
 
 const ONE_FAILOVER: &str = "{at: 1s, crash: n1}, {at: 1.5s, timeout: n2}";
 
-/// Returns a Raft scenario in which n1 leads first, and only the script starts elections. A candidate serves after
-/// 40 ms: one round trip for the votes, and one for its first entry.
+/// Returns a Raft scenario in which n1 leads first, and only the script starts elections. A
+/// candidate serves after 40 ms: one round trip for the votes, and one for its first entry.
 fn raft(steps: &str) -> String {
     format!(
         "version: 1

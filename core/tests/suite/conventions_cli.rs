@@ -1,4 +1,5 @@
-//! Tests of conventions shared by all commands: aliases, glob patterns, `-o` and `--json`, listings, advice in errors, and terminal input.
+//! Tests of conventions shared by all commands: aliases, glob patterns, `-o` and `--json`,
+//! listings, advice in errors, and terminal input.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

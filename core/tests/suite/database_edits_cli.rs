@@ -112,7 +112,8 @@ fn restored_dump_with_added_columns_accepts_runs_and_trials() {
 fn a_database_is_read_where_its_log_cannot_be_made() {
     let folder = folder_with_database("read only?%41");
     let listed = folder.ok("show a.db");
-    // Block the write-ahead log with a dangling symbolic link, which SQLite does not follow. Permissions would not stop root.
+    // Block the write-ahead log with a dangling symbolic link, which SQLite does not follow.
+    // Permissions would not stop root.
     std::os::unix::fs::symlink("none/log", folder.0.join("a.db-wal")).unwrap();
     assert_eq!(folder.ok("show a.db"), listed);
     assert!(folder.ok("merge a.db --into b.db").contains("4 of 4"));

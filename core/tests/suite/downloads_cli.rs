@@ -1,4 +1,5 @@
-//! Tests `grade` and `class` on the exports of learning management systems: folders, archives, workbooks and HTML pages.
+//! Tests `grade` and `class` on the exports of learning management systems: folders, archives,
+//! workbooks and HTML pages.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -23,8 +24,9 @@ pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-/// Returns an xlsx file with these sheets, each a name and its rows. Cells that are numbers are stored as numbers. A cell
-/// may also be XML, in which the styles 1 to 3 are a date, a time of day and a duration.
+/// Returns an xlsx file with these sheets, each a name and its rows. Cells that are numbers are
+/// stored as numbers. A cell may also be XML, in which the styles 1 to 3 are a date, a time of day
+/// and a duration.
 pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
     let cell = |text: &&str| match text.parse::<f64>() {
         Ok(number) => format!("<c><v>{number}</v></c>"),
@@ -96,7 +98,8 @@ pub fn call(folder: &Path, args: &str) -> [String; 2] {
     [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
 }
 
-/// Runs `switchyard grade`. Returns the given `columns` of each CSV row, joined by `|`, and the standard error.
+/// Runs `switchyard grade`. Returns the given `columns` of each CSV row, joined by `|`, and the
+/// standard error.
 pub fn grades(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, String) {
     let [csv, notes] = call(folder, &format!("grade {args} --seed 1000 --format csv"));
     let mut reader = csv::Reader::from_reader(csv.as_bytes());

@@ -1,4 +1,5 @@
-//! Tests that every command reads an xlsx workbook like CSV, and identifies unsupported files from other programs in its errors.
+//! Tests that every command reads an xlsx workbook like CSV, and identifies unsupported files from
+//! other programs in its errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -7,7 +8,8 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// A workbook with the sheets Notes, Draft (hidden jobs), Jobs (from cell B3), Orders, Students and History.
+/// A workbook with the sheets Notes, Draft (hidden jobs), Jobs (from cell B3), Orders, Students and
+/// History.
 const WORKBOOK: &[u8] = include_bytes!("../tables.xlsx");
 const JOBS: &str = "Process,Arrival,Burst\nP1,0,8\nP2,1,4\nP3,2,9\nP4,3,5.5\n";
 const ORDERS: &str = "Order,Received,Picking\nA,0,8\nB,2,4\n";
@@ -43,7 +45,8 @@ fn call(test: &str, command: &str, content: &[u8]) -> Output {
     Output { is_success: output.status.success(), stdout, stderr }
 }
 
-/// Returns the folder of example files from other programs. Each file name begins with the program that produced it.
+/// Returns the folder of example files from other programs. Each file name begins with the program
+/// that produced it.
 fn examples() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("import/tests/foreign")
 }

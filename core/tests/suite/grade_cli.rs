@@ -25,7 +25,8 @@ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-/// Runs `switchyard grade` and returns its exit code and its combined standard output and standard error.
+/// Runs `switchyard grade` and returns its exit code and its combined standard output and standard
+/// error.
 fn grade(folder: &Path, args: &[&str]) -> (i32, String) {
     switchyard(folder, "grade", args)
 }

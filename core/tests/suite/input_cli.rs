@@ -1,4 +1,5 @@
-//! Tests of scenario input on the command line: multiple files, abbreviated override paths, and size limits.
+//! Tests of scenario input on the command line: multiple files, abbreviated override paths, and
+//! size limits.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

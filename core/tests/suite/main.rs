@@ -1,6 +1,10 @@
-//! Integration tests of the command line and of features that span several crates, with a module for each topic. Run one with `cargo test -p switchyard --features cli --test suite released::`.
+//! Integration tests of the command line and of features that span several crates, with a module
+//! for each topic. Run one with `cargo test -p switchyard --features cli --test suite released::`.
 //!
-//! Each crate's tests form one binary, because every test binary is linked separately and, for wasm, needs its own bindings and browser. `million.rs` is separate because it counts its process's allocations. In the browser the tests run in a web worker, because the driver gives up on a page whose main thread is busy for 30 s.
+//! Each crate's tests form one binary, because every test binary is linked separately and, for
+//! wasm, needs its own bindings and browser. `million.rs` is separate because it counts its
+//! process's allocations. In the browser the tests run in a web worker, because the driver gives up
+//! on a page whose main thread is busy for 30 s.
 
 #![allow(clippy::unwrap_used)]
 

@@ -1,4 +1,5 @@
-//! The examples of the README and the manual. A chapter's code blocks run in order, in an empty folder.
+//! The examples of the README and the manual. A chapter's code blocks run in order, in an empty
+//! folder.
 //!
 //! | block | what happens |
 //! | --- | --- |
@@ -39,7 +40,8 @@ fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
     (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Returns the `switchyard` commands in `script` with `--help` appended, so that they are parsed but not executed. clap rejects an unknown flag or an invalid value before it reaches `--help`.
+/// Returns the `switchyard` commands in `script` with `--help` appended, so that they are parsed
+/// but not executed. clap rejects an unknown flag or an invalid value before it reaches `--help`.
 fn parsed_only(script: &str) -> String {
     let script = script.replace("\\\n", " ");
     let calls = script.lines().filter(|line| line.starts_with("switchyard "));

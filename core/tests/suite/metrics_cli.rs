@@ -1,4 +1,5 @@
-//! Tests the export of runs to Prometheus and OpenTelemetry. Tests that need Prometheus itself run only if it is installed.
+//! Tests the export of runs to Prometheus and OpenTelemetry. Tests that need Prometheus itself run
+//! only if it is installed.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -126,7 +127,8 @@ impl Prometheus {
             .collect()
     }
 
-    /// Returns the highest value of each series of a dashboard's query, with the step and the window that Grafana uses.
+    /// Returns the highest value of each series of a dashboard's query, with the step and the
+    /// window that Grafana uses.
     fn peaks(&self, target: &Value) -> Vec<f64> {
         const SAMPLES_PER_RATE: u32 = 4;
         let step: u32 = target["interval"].as_str().unwrap().trim_end_matches('s').parse().unwrap();
@@ -148,7 +150,8 @@ impl Prometheus {
         }
     }
 
-    /// Asserts that every query of the dashboard and the alert rules has data, and that the final values match the run's report.
+    /// Asserts that every query of the dashboard and the alert rules has data, and that the final
+    /// values match the run's report.
     fn assert_matches_run(&self, folder: &Folder) {
         let panels = dashboard_panels(folder);
         let targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
@@ -233,7 +236,8 @@ fn prometheus_scrapes_a_live_run() {
         return;
     }
     let folder = folder_with_scenario("scraped");
-    // Prometheus needs five seconds until its first scrape, so choose the address now and start the run after that scrape.
+    // Prometheus needs five seconds until its first scrape, so choose the address now and start the
+    // run after that scrape.
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let job = format!(
         "{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}"

@@ -1,4 +1,5 @@
-//! `switchyard node`. The default tests run in virtual time or wait for answers, so a busy machine cannot fail them.
+//! `switchyard node`. The default tests run in virtual time or wait for answers, so a busy machine
+//! cannot fail them.
 
 #![cfg(all(unix, feature = "cli"))]
 

@@ -1,4 +1,5 @@
-//! Tests that notes (warnings) reach standard error and the JSON output of every command that runs a scenario.
+//! Tests that notes (warnings) reach standard error and the JSON output of every command that runs
+//! a scenario.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -1,4 +1,5 @@
-//! No command replaces one of its inputs or a database, and a failed command leaves the old output intact.
+//! No command replaces one of its inputs or a database, and a failed command leaves the old output
+//! intact.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -5,7 +5,8 @@
 use std::fs;
 use std::path::Path;
 
-/// Returns the paths that the sources below `folder` embed with `static_text!`, each up to its first variable part.
+/// Returns the paths that the sources below `folder` embed with `static_text!`, each up to its
+/// first variable part.
 fn compiled_in(folder: &Path) -> Vec<String> {
     let embedded_paths = |path: &Path| {
         if path.is_dir() {

@@ -1,4 +1,5 @@
-//! `--percentiles` of `race`, `sweep` and `show`, checked against the sorted values of single trials.
+//! `--percentiles` of `race`, `sweep` and `show`, checked against the sorted values of single
+//! trials.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -7,7 +7,8 @@ use super::store_cli::{Folder, Running, eventually};
 
 const LOAD: &str = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
 
-/// Runs a command whose standard output and standard error are closed pipes, and returns its exit code.
+/// Runs a command whose standard output and standard error are closed pipes, and returns its exit
+/// code.
 fn run_with_closed_pipes(folder: &Folder, args: &str) -> Option<i32> {
     let closed = || std::io::pipe().unwrap().1;
     let mut running =

@@ -1,5 +1,6 @@
-//! Random classes with duplicate, rounded, reformatted and missing ids, in every layout that `class` and `grade` read. No student
-//! may disappear, get another student's point or id, or get 0 for solved work.
+//! Random classes with duplicate, rounded, reformatted and missing ids, in every layout that
+//! `class` and `grade` read. No student may disappear, get another student's point or id, or get 0
+//! for solved work.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -186,7 +187,8 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
     students
 }
 
-/// Returns `pattern` filled in for each attempt: the first attempts of all students, and then the second ones.
+/// Returns `pattern` filled in for each attempt: the first attempts of all students, and then the
+/// second ones.
 fn fill(pattern: &str, students: &[Student]) -> Vec<String> {
     let attempts = (0..2).flat_map(|round| {
         students.iter().filter_map(move |student| Some((student, student.attempts.get(round)?)))

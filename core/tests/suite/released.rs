@@ -1,4 +1,6 @@
-//! Backward compatibility tests: files, links, completion codes and command lines from earlier releases keep working, and the field names that other programs read stay in the outputs. `tests/released` has a folder for each release, and its README explains how to add one.
+//! Backward compatibility tests: files, links, completion codes and command lines from earlier
+//! releases keep working, and the field names that other programs read stay in the outputs.
+//! `tests/released` has a folder for each release, and its README explains how to add one.
 //!
 //! Numeric results may change, because a wrong result may be corrected, but no name may disappear.
 
@@ -22,7 +24,8 @@ use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink, Site};
 use switchyard::world::World;
 use switchyard::{builtin, race};
 
-/// The number of events of each type to inspect per run. One is not enough, because events of a type vary in their fields.
+/// The number of events of each type to inspect per run. One is not enough, because events of a
+/// type vary in their fields.
 const SAMPLES: u32 = 60;
 
 /// The number of further seeds with which a scenario with a consensus protocol runs.
@@ -102,7 +105,8 @@ fn released_completion_codes_still_verify() {
     assert!(rejections.is_empty(), "{}", rejections.join("\n"));
 }
 
-/// Setting `BLESS=1` records the names that the latest release adds. The names of earlier releases are not rewritten.
+/// Setting `BLESS=1` records the names that the latest release adds. The names of earlier releases
+/// are not rewritten.
 #[test]
 fn released_commands_keep_their_exit_codes_and_output_names() {
     let releases = releases();
@@ -128,7 +132,8 @@ fn released_commands_keep_their_exit_codes_and_output_names() {
     }
 }
 
-/// Creates a scratch folder for the output of a release's commands. Its databases are copied there, because opening one may modify it.
+/// Creates a scratch folder for the output of a release's commands. Its databases are copied there,
+/// because opening one may modify it.
 fn scratch_for(release: &Path) -> PathBuf {
     let scratch = Path::new(env!("CARGO_TARGET_TMPDIR")).join("releases");
     if scratch.exists() {
@@ -142,7 +147,9 @@ fn scratch_for(release: &Path) -> PathBuf {
     scratch
 }
 
-/// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE` is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later commands.
+/// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE`
+/// is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later
+/// commands.
 fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
     let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else {
         panic!("{call}: expected a list")
@@ -208,7 +215,8 @@ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
         let mut config = RunConfig::parse(&read(file))
             .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         names_of_run(&config, names);
-        // Try more seeds, because the reasons in a protocol's events depend on its message order, which a bug fix may change.
+        // Try more seeds, because the reasons in a protocol's events depend on its message order,
+        // which a bug fix may change.
         if config.scenario.is_replicated() {
             for seed in 1..=EXTRA_SEEDS {
                 config.scenario.seed = seed;
@@ -240,7 +248,8 @@ fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
     paths("run", &serde_json::to_value(report).expect("a report is plain data"), names);
 }
 
-/// The type of an event: its kind, the kind of site where it happened, and the consensus protocol's reason, if any.
+/// The type of an event: its kind, the kind of site where it happened, and the consensus protocol's
+/// reason, if any.
 type EventType = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
 
 /// A sink that collects the field names of the first `SAMPLES` events of each type.
@@ -294,7 +303,8 @@ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     names.insert(format!("{path}: {kind}"));
 }
 
-/// Adds the entries of a `switchyard list` output to `names`: their keys, their parameters' keys and the parameters' allowed values.
+/// Adds the entries of a `switchyard list` output to `names`: their keys, their parameters' keys
+/// and the parameters' allowed values.
 fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     for entry in value.as_array().into_iter().flatten() {
         let path = format!("{path} {}", string_field(entry, "key"));
@@ -308,7 +318,8 @@ fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     }
 }
 
-/// Adds every scenario field path defined by the subschema `part`, and every enumerated value allowed there, to `names`.
+/// Adds every scenario field path defined by the subschema `part`, and every enumerated value
+/// allowed there, to `names`.
 fn schema_paths(
     path: &str,
     part: &Value,

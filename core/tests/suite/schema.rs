@@ -1,4 +1,6 @@
-//! Tests that the JSON Schema accepts the same scenarios as the parser. The small validator here supports only the keywords that the schema uses, and panics on others, because complete validator crates take minutes to build.
+//! Tests that the JSON Schema accepts the same scenarios as the parser. The small validator here
+//! supports only the keywords that the schema uses, and panics on others, because complete
+//! validator crates take minutes to build.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "schema")]

@@ -1,4 +1,5 @@
-//! Scripts on the command line: their cost, notes and printed lines, and their files in races and sweeps.
+//! Scripts on the command line: their cost, notes and printed lines, and their files in races and
+//! sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

@@ -15,7 +15,8 @@ use switchyard_history::workload::{Edn, results_edn};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
 
-/// Creates a fresh folder with a minimal site and the given `files`. Each file contains its own path.
+/// Creates a fresh folder with a minimal site and the given `files`. Each file contains its own
+/// path.
 fn folder(test: &str, files: &[&str]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("serve").join(test);
     let _ = fs::remove_dir_all(&folder);
@@ -81,7 +82,8 @@ impl Served {
             .unwrap_or_default()
     }
 
-    /// Sends `request` with the given `Host` header, and returns the response's status, headers and body.
+    /// Sends `request` with the given `Host` header, and returns the response's status, headers and
+    /// body.
     fn request(&self, request: &str, host: &str) -> (u16, String, String) {
         let mut stream = TcpStream::connect(&self.host).unwrap();
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();

@@ -1,4 +1,6 @@
-//! Checks `--format shiviz` against the rules by which ShiViz parses an uploaded file (`js/shiviz.js`, `js/model/parser.js` and `js/model/modelGraph.js` of <https://github.com/DistributedClocks/shiviz>).
+//! Checks `--format shiviz` against the rules by which ShiViz parses an uploaded file
+//! (`js/shiviz.js`, `js/model/parser.js` and `js/model/modelGraph.js` of
+//! <https://github.com/DistributedClocks/shiviz>).
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -10,7 +12,8 @@ const AWKWARD_NAMES_SCENARIO: &str = r#"{version: 1, until: 1s, control: {raft: 
   nodes: [{name: constructor}, {name: __proto__}, {name: "a\ufeffb"}, {name: 'c {"d":1}'}],
   workload: [{class: two words, arrivals: {deterministic: {every: 100ms}}, service: {fixed: 50ms}}]}"#;
 
-/// A Node.js script that parses the log like ShiViz and prints the number of events. The regular expression is matched over the whole text, and hosts are the keys of a plain object.
+/// A Node.js script that parses the log like ShiViz and prints the number of events. The regular
+/// expression is matched over the whole text, and hosts are the keys of a plain object.
 const READER: &str = r#"
 const assert = require("assert");
 const [head, delimiter, ...lines] = require("fs").readFileSync("run.log", "utf8").split("\n");

@@ -1,4 +1,5 @@
-//! Tests that a compared setting (a "lane") that leaves work undone is flagged, and cannot win on a metric by doing so.
+//! Tests that a compared setting (a "lane") that leaves work undone is flagged, and cannot win on a
+//! metric by doing so.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -34,7 +35,8 @@ fn undone(table: &Table) -> Vec<Option<f64>> {
 
 #[test]
 fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
-    // Each array holds the undone, in-flight and stuck tasks out of 1,000: first for the run under test, then for the run that it is compared with.
+    // Each array holds the undone, in-flight and stuck tasks out of 1,000: first for the run under
+    // test, then for the run that it is compared with.
     for (candidate, other, falls_short) in [
         ([40.0, 40.0, 0.0], [2.0, 2.0, 0.0], false),
         ([200.0, 200.0, 0.0], [2.0, 2.0, 0.0], true),
@@ -185,7 +187,8 @@ fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
     folder.ok("merge plan.db --into all.db");
 }
 
-/// The slow lane completes the only task only with the seeds that make it short, so that lane has the lower mean.
+/// The slow lane completes the only task only with the seeds that make it short, so that lane has
+/// the lower mean.
 #[test]
 fn a_lane_without_a_value_under_some_seeds_is_not_best() {
     let text = "{version: 1, until: 1000s, nodes: [{}], workload: [{arrivals: {deterministic: {every: 1ms}},

@@ -1,4 +1,5 @@
-//! Tests `sweep --on slurm` with mocks of `sbatch` and `squeue`. `core/benches/slurm.sh` tests the real programs.
+//! Tests `sweep --on slurm` with mocks of `sbatch` and `squeue`. `core/benches/slurm.sh` tests the
+//! real programs.
 
 #![cfg(unix)]
 #![cfg(feature = "cli")]
@@ -12,7 +13,8 @@ use std::process::Command;
 const SBATCH: &str = r#"#!/bin/sh
 [ -z "$SBATCH_JOB_NAME$SBATCH_ARRAY_INX" ] || exit 1
 echo "7 renamed" >>"$HOME/queue"; printf %s "$2" >"$HOME/script"; echo 7"#;
-/// A mock `squeue`. The job is in a hidden partition, and setting `SQUEUE_PARTITION` hides it even with `--all`.
+/// A mock `squeue`. The job is in a hidden partition, and setting `SQUEUE_PARTITION` hides it even
+/// with `--all`.
 const SQUEUE: &str = r#"#!/bin/sh
 echo "6 another job"
 case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;

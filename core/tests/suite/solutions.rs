@@ -1,4 +1,5 @@
-//! Checks every built-in exercise against its table of correct and incorrect solutions in `tests/solutions`.
+//! Checks every built-in exercise against its table of correct and incorrect solutions in
+//! `tests/solutions`.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "script")]
@@ -84,7 +85,8 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Grades with the seeds shown to students and with `ROUNDS` sets of hidden seeds. Use `ROUNDS=200` after changing an exercise; `--nocapture` prints a table.
+/// Grades with the seeds shown to students and with `ROUNDS` sets of hidden seeds. Use `ROUNDS=200`
+/// after changing an exercise; `--nocapture` prints a table.
 #[test]
 fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothing() {
     switchyard::script::install();

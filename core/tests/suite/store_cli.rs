@@ -1,4 +1,5 @@
-//! Tests of `switchyard run --store`, `switchyard show`, and the atomic replacement of output files.
+//! Tests of `switchyard run --store`, `switchyard show`, and the atomic replacement of output
+//! files.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -44,7 +45,8 @@ impl Folder {
         Running(self.command(args).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap())
     }
 
-    /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard output and standard error.
+    /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard
+    /// output and standard error.
     pub fn call(&self, args: &str) -> (i32, String, String) {
         let output = self.command(args).output().unwrap();
         let text = |bytes| String::from_utf8(bytes).unwrap();

@@ -21,7 +21,8 @@ fn replan(folder: &Folder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
-/// Runs a command and returns its JSON output without the notes, which belong to one invocation and are not stored.
+/// Runs a command and returns its JSON output without the notes, which belong to one invocation and
+/// are not stored.
 fn result(folder: &Folder, args: &str) -> Value {
     let mut result: Value =
         serde_json::from_str(&folder.ok(&format!("{args} --format json"))).unwrap();
@@ -320,7 +321,8 @@ fn help_examples_run_and_commands_have_completions_and_man_pages() {
     }
 }
 
-/// The short queue rejects a request with some seeds, which makes the maximum latency infinite. With the other seeds it is as fast as the long queue.
+/// The short queue rejects a request with some seeds, which makes the maximum latency infinite.
+/// With the other seeds it is as fast as the long queue.
 #[test]
 fn a_setting_with_an_infinite_value_loses() {
     let folder = folder_with_plan(

@@ -15,7 +15,8 @@ use std::{env, fs, thread};
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
 
-/// The `PATH` with the real Python's folder first, because a version manager's shim takes longer than a node's whole run.
+/// The `PATH` with the real Python's folder first, because a version manager's shim takes longer
+/// than a node's whole run.
 static PATH: LazyLock<String> = LazyLock::new(|| {
     let python_query = Command::new("python3")
         .args(["-c", "import os, sys; print(os.path.dirname(sys.executable), end=':')"])
@@ -46,7 +47,8 @@ impl Folder {
         command
     }
 
-    /// Returns a `switchyard test` command with a long hang timeout, so that a node on a busy machine is not considered hung.
+    /// Returns a `switchyard test` command with a long hang timeout, so that a node on a busy
+    /// machine is not considered hung.
     fn test(&self, program: &str, flags: &str) -> Command {
         let mut command = self.switchyard(&format!("test --hang-timeout 120 {flags} --bin"));
         command.arg(program);

@@ -1,6 +1,8 @@
-//! English and Chinese text: the `Language` type, bilingual strings, and templates with placeholders.
+//! English and Chinese text: the `Language` type, bilingual strings, and templates with
+//! placeholders.
 //!
-//! This crate must not depend on any other crate of the project. Use it through the crates that re-export it. Its own API has no compatibility guarantee.
+//! This crate must not depend on any other crate of the project. Use it through the crates that
+//! re-export it. Its own API has no compatibility guarantee.
 
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;
@@ -57,7 +59,8 @@ macro_rules! translate {
     };
 }
 
-/// A key in a catalogue of strings. Placeholders are numbered (`{0}`, `{1}`), so that each language can order them differently.
+/// A key in a catalogue of strings. Placeholders are numbered (`{0}`, `{1}`), so that each language
+/// can order them differently.
 pub trait Template: Copy {
     /// Returns the template string in `language`.
     fn words(self, language: Language) -> &'static str;
@@ -79,7 +82,8 @@ impl Language {
         self.pick("en", "zh")
     }
 
-    /// Returns the language for a tag such as `zh-Hans-CN`. Unsupported languages fall back to English.
+    /// Returns the language for a tag such as `zh-Hans-CN`. Unsupported languages fall back to
+    /// English.
     pub fn from_tag(tag: &str) -> Self {
         if tag.starts_with("zh") { Self::Zh } else { Self::En }
     }
@@ -110,7 +114,8 @@ impl Language {
         fill_template(self.translate(text), values)
     }
 
-    /// Fills `singular` if `count` is 1 and `plural` otherwise, with the count as `{0}`. Chinese uses the same wording for both.
+    /// Fills `singular` if `count` is 1 and `plural` otherwise, with the count as `{0}`. Chinese
+    /// uses the same wording for both.
     pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
         self.fill(if count == 1 { singular } else { plural }, &[&count.to_string()])
     }
@@ -133,7 +138,8 @@ impl Language {
     }
 }
 
-/// Replaces the placeholders in `template`. `{0}` is the first value, and `{0|node|nodes}` is the singular if that value is `1` and the plural otherwise.
+/// Replaces the placeholders in `template`. `{0}` is the first value, and `{0|node|nodes}` is the
+/// singular if that value is `1` and the plural otherwise.
 pub fn fill_template(template: &str, values: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = template;
@@ -153,7 +159,8 @@ pub fn fill_template(template: &str, values: &[&str]) -> String {
     out + rest
 }
 
-/// Removes spaces between two Chinese characters. Templates have spaces around placeholders, which are only correct next to a Latin name or a number.
+/// Removes spaces between two Chinese characters. Templates have spaces around placeholders, which
+/// are only correct next to a Latin name or a number.
 pub fn remove_cjk_spaces(text: &str) -> String {
     let mut result = String::with_capacity(text.len());
     for (index, word) in text.split(' ').enumerate() {
@@ -193,7 +200,8 @@ pub fn shortened(text: &str, max: usize) -> String {
     }
 }
 
-/// Creates a [`Text`] from two format strings with inline arguments: `text!("{node} crashes", "{node} 崩溃")`.
+/// Creates a [`Text`] from two format strings with inline arguments:
+/// `text!("{node} crashes", "{node} 崩溃")`.
 #[macro_export]
 macro_rules! text {
     ($en:literal, $zh:literal $(,)?) => {

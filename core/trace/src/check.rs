@@ -1,6 +1,7 @@
 //! Invariants, checked after every step.
 //!
-//! A checker keeps enough history to detect the first step that violates an invariant ([`crate::trace::Invariant`]), and never modifies the state that it checks.
+//! A checker keeps enough history to detect the first step that violates an invariant
+//! ([`crate::trace::Invariant`]), and never modifies the state that it checks.
 
 mod consensus;
 

@@ -1,6 +1,8 @@
-//! Simulation events with the reasons for decisions, the fingerprint (hash) of a trace, and predicates and invariants about a run.
+//! Simulation events with the reasons for decisions, the fingerprint (hash) of a trace, and
+//! predicates and invariants about a run.
 //!
-//! This crate must not depend on scenarios or the simulated world. Use it through the `switchyard` crate, which gives an overview of all modules; on its own it has no compatibility guarantee.
+//! This crate must not depend on scenarios or the simulated world. Use it through the `switchyard`
+//! crate, which gives an overview of all modules; on its own it has no compatibility guarantee.
 
 pub mod trace;
 pub mod predicate;

@@ -1,4 +1,5 @@
-//! Predicates: conditions on the state of a run at one time, for breakpoints, searches and the expectations of a scenario.
+//! Predicates: conditions on the state of a run at one time, for breakpoints, searches and the
+//! expectations of a scenario.
 //!
 //! ```
 //! # mod switchyard { pub use switchyard_trace::predicate; }
@@ -13,7 +14,8 @@
 //!
 //! # The language
 //!
-//! Conditions are combined with `and`, `or`, `not` and parentheses; `and` binds more tightly than `or`. A condition is one of:
+//! Conditions are combined with `and`, `or`, `not` and parentheses; `and` binds more tightly than
+//! `or`. A condition is one of:
 //!
 //! | condition | examples |
 //! | --- | --- |
@@ -23,7 +25,12 @@
 //! | the state of a task | `task T7 finished`, `task "a b" waiting` |
 //! | the latest event | `on commit`, `on leader change` |
 //!
-//! A metric is any name that a scenario's `expect` section accepts, or one of the following. A worker has `queue of`, `running on`, `finished on`, `utilisation of` and `speed of`. A control node has `term of`, `log of` and `commit of`. The run has `queue` (the central one), `time`, `events`, `leaders`, `candidates`, `followers`, `workers` and `control nodes`; the last two may be followed by a state, as in `workers down`. A number may end in `%`, or in `s`, `ms`, `us`, `m` or `h`, which convert it to seconds. A quoted word is always a name.
+//! A metric is any name that a scenario's `expect` section accepts, or one of the following. A
+//! worker has `queue of`, `running on`, `finished on`, `utilisation of` and `speed of`. A control
+//! node has `term of`, `log of` and `commit of`. The run has `queue` (the central one), `time`,
+//! `events`, `leaders`, `candidates`, `followers`, `workers` and `control nodes`; the last two may
+//! be followed by a state, as in `workers down`. A number may end in `%`, or in `s`, `ms`, `us`,
+//! `m` or `h`, which convert it to seconds. A quoted word is always a name.
 
 mod aliases;
 mod facts;
@@ -135,17 +142,21 @@ impl Predicate {
     /// Checks that every node, task and metric in the predicate exists in `names`.
     ///
     /// # Errors
-    /// Returns an error if a name is unknown. The message gives the first such name and the valid alternatives.
+    /// Returns an error if a name is unknown. The message gives the first such name and the valid
+    /// alternatives.
     pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         names.check(&self.condition)
     }
 
-    /// Returns whether the predicate is true for `facts`, where `latest_events` are the categories of the latest events. A comparison or state test on something that does not exist, such as an unknown node, is false.
+    /// Returns whether the predicate is true for `facts`, where `latest_events` are the categories
+    /// of the latest events. A comparison or state test on something that does not exist, such as
+    /// an unknown node, is false.
     pub fn holds(&self, facts: &(impl Facts + ?Sized), latest_events: EventCategories) -> bool {
         self.condition.holds(facts, latest_events)
     }
 
-    /// Returns whether the predicate uses a metric of `expect`, which is far more expensive to evaluate than anything else.
+    /// Returns whether the predicate uses a metric of `expect`, which is far more expensive to
+    /// evaluate than anything else.
     pub fn has_metric(&self) -> bool {
         self.condition.has_metric()
     }
@@ -155,7 +166,8 @@ impl Predicate {
         self.has_metric()
     }
 
-    /// Returns the metric's name and the number, if the predicate is a single comparison of a metric of `expect` with a number.
+    /// Returns the metric's name and the number, if the predicate is a single comparison of a
+    /// metric of `expect` with a number.
     #[doc(hidden)]
     pub fn metric_and_bound(&self) -> Option<(&str, f64)> {
         match &self.condition {
@@ -242,7 +254,8 @@ impl Comparison {
     }
 }
 
-/// The subject of a scenario's expectation: a numeric quantity, or a predicate, which counts as 1 if true and 0 if false.
+/// The subject of a scenario's expectation: a numeric quantity, or a predicate, which counts as 1
+/// if true and 0 if false.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExpectationTarget(TargetKind);
 
@@ -269,7 +282,8 @@ impl ExpectationTarget {
     /// Checks that every node, task and metric in the target exists in `names`.
     ///
     /// # Errors
-    /// Returns an error if a name is unknown. The message gives the first such name and the valid alternatives.
+    /// Returns an error if a name is unknown. The message gives the first such name and the valid
+    /// alternatives.
     pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         match &self.0 {
             TargetKind::Quantity(quantity) => names.check_quantity(quantity),

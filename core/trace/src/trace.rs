@@ -1,10 +1,12 @@
 //! The trace: the event types, and the sinks that consume a stream of them.
 //!
-//! The world emits every event exactly once, in order, to a [`Sink`]. A sink may keep events ([`Trace`]), hash them
-//! ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler leave out the work of making them). Every
-//! decision carries its reason as data: the rule, and the [`Candidate`]s that were compared.
+//! The world emits every event exactly once, in order, to a [`Sink`]. A sink may keep events
+//! ([`Trace`]), hash them ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler
+//! leave out the work of making them). Every decision carries its reason as data: the rule, and the
+//! [`Candidate`]s that were compared.
 //!
-//! Many events mention the ledger, which is the control plane's authoritative record of tasks and containers.
+//! Many events mention the ledger, which is the control plane's authoritative record of tasks and
+//! containers.
 
 mod accessors;
 mod adjustment;
@@ -67,7 +69,8 @@ pub struct Event {
     pub kind: EventKind,
 }
 
-/// The type and details of an event. The fields `task`, `node` and `attempt` identify its subject, and `why` holds the reason for a decision.
+/// The type and details of an event. The fields `task`, `node` and `attempt` identify its subject,
+/// and `why` holds the reason for a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
@@ -77,7 +80,8 @@ pub enum EventKind {
     TaskArrived { task: TaskId, class: ClassId, work: Duration, priority: i32 },
     /// The ledger recorded the task: from here on it cannot be lost.
     TaskSubmitted { task: TaskId },
-    /// The dispatcher assigned the task to a node, and the ledger recorded it. `attempt` is the fencing token.
+    /// The dispatcher assigned the task to a node, and the ledger recorded it. `attempt` is the
+    /// fencing token.
     TaskAssigned { task: TaskId, node: NodeId, attempt: u32, why: DecisionReason },
     /// The task is recorded, and waits for its `unfinished` dependencies.
     TaskHeldBack { task: TaskId, unfinished: u32 },
@@ -112,7 +116,8 @@ pub enum EventKind {
     TaskRejected { task: TaskId, reason: RejectReason },
     /// The ledger or a worker refused a message with an outdated attempt number.
     Fenced { task: TaskId, node: NodeId, attempt: u32, current: u32, what: MessageKind },
-    /// A message was sent to `to`, and is due to arrive at `due`. Messages without latency are not traced.
+    /// A message was sent to `to`, and is due to arrive at `due`. Messages without latency are not
+    /// traced.
     MessageSent { to: Site, due: Time, what: MessageKind, task: Option<TaskId> },
     /// The message sent as event `message` arrived.
     MessageDelivered { message: Seq, what: MessageKind },
@@ -132,19 +137,24 @@ pub enum EventKind {
     NodeAdded { node: NodeId },
     /// A worker was taken out of service.
     NodeRemoved { node: NodeId },
-    /// The failure detector declared the node down, after hearing nothing from it for `silence`. The limit is `timeout`.
+    /// The failure detector declared the node down, after hearing nothing from it for `silence`.
+    /// The limit is `timeout`.
     NodeDown { node: NodeId, silence: Duration, timeout: Duration },
     /// The failure detector heard from the node again.
     NodeUp { node: NodeId },
-    /// A policy was changed during the run. `index` is the new policy's index in its family's table.
+    /// A policy was changed during the run. `index` is the new policy's index in its family's
+    /// table.
     PolicyChanged { family: PolicyFamily, index: u8 },
-    /// Raft made a decision, and `note` holds its reason. Programs match on these reasons, so other protocols have a separate variant, [`EventKind::Protocol`].
+    /// Raft made a decision, and `note` holds its reason. Programs match on these reasons, so other
+    /// protocols have a separate variant, [`EventKind::Protocol`].
     Consensus { note: Box<RaftWhy> },
-    /// A new leader has applied everything that earlier leaders may have recorded, and starts scheduling. `open` is the number of unfinished tasks.
+    /// A new leader has applied everything that earlier leaders may have recorded, and starts
+    /// scheduling. `open` is the number of unfinished tasks.
     TookOffice { term: u64, open: u32 },
     /// A control node stopped acting as the leader.
     LeftOffice { term: u64 },
-    /// A worker refused a command from the deposed leader of `term`, because it has heard from the leader of term `current`.
+    /// A worker refused a command from the deposed leader of `term`, because it has heard from the
+    /// leader of term `current`.
     OrderRefused {
         task: TaskId,
         node: NodeId,
@@ -171,7 +181,9 @@ pub enum EventKind {
     ReplicaAdded,
     /// The link from the event's site to `to` now loses, duplicates or delays messages.
     LinkImpaired { to: Site },
-    /// A control node answered a read from its state as of log entry `index`. Entries up to `recorded` had been recorded when the read was requested, so a smaller `index` means a stale read.
+    /// A control node answered a read from its state as of log entry `index`. Entries up to
+    /// `recorded` had been recorded when the read was requested, so a smaller `index` means a stale
+    /// read.
     ReadAnswered { index: u64, recorded: u64 },
     /// A control node refused a read, because it is not the leader or cannot confirm that it is.
     ReadRefused { leader: Option<ReplicaId> },
@@ -181,7 +193,8 @@ pub enum EventKind {
     NetworkHealed,
     /// The ledger has a new container, which waits for a node.
     ContainerCreated { container: ContainerId, service: ServiceId, replica: u16, version: u16 },
-    /// A node was chosen for the container, and the ledger recorded it. `attempt` is the fencing token.
+    /// A node was chosen for the container, and the ledger recorded it. `attempt` is the fencing
+    /// token.
     ContainerPlaced { container: ContainerId, node: NodeId, attempt: u32, why: DecisionReason },
     /// No node is feasible for the container. The event's candidates give the reasons.
     ContainerUnplaced { container: ContainerId, why: DecisionReason },
@@ -189,15 +202,18 @@ pub enum EventKind {
     ContainerPulling { container: ContainerId, node: NodeId, due: Time },
     /// A node started the container. `restarts` is the number of earlier starts.
     ContainerStarted { container: ContainerId, node: NodeId, restarts: u32 },
-    /// The container is healthy: a health check passed or, if it has none, its start-up time has elapsed.
+    /// The container is healthy: a health check passed or, if it has none, its start-up time has
+    /// elapsed.
     ContainerHealthy { container: ContainerId, node: NodeId },
-    /// A health check failed. `failures` is the number of consecutive failures, or 0 while failures do not count yet.
+    /// A health check failed. `failures` is the number of consecutive failures, or 0 while failures
+    /// do not count yet.
     HealthCheckFailed { container: ContainerId, node: NodeId, failures: u32, retries: u32 },
     /// Too many checks failed in a row: the node stops the container.
     ContainerUnhealthy { container: ContainerId, node: NodeId },
     /// The container ended.
     ContainerExited { container: ContainerId, node: NodeId, exit: Exit },
-    /// The container has failed `failures` times in a row, and its node waits for `delay` before restarting it.
+    /// The container has failed `failures` times in a row, and its node waits for `delay` before
+    /// restarting it.
     ContainerBackedOff { container: ContainerId, node: NodeId, failures: u32, delay: Duration },
     /// The container failed after `restarts` restarts, and will not be restarted again.
     ContainerGivenUp { container: ContainerId, node: NodeId, restarts: u32 },
@@ -207,7 +223,8 @@ pub enum EventKind {
     ContainerRemoved { container: ContainerId },
     /// The container was unassigned from its node.
     ContainerDisplaced { container: ContainerId, node: NodeId, attempt: u32, reason: Displaced },
-    /// A worker refused a container command from the deposed leader of `term`, because it has heard from the leader of term `current`.
+    /// A worker refused a container command from the deposed leader of `term`, because it has heard
+    /// from the leader of term `current`.
     ContainerOrderRefused {
         container: ContainerId,
         node: NodeId,
@@ -223,13 +240,15 @@ pub enum EventKind {
     ServiceSettled { service: ServiceId, version: u16 },
     /// A node started draining: its containers will be evicted, and it receives no new work.
     NodeDraining { node: NodeId },
-    /// A container cannot be evicted from a draining node: its service has `ready` ready containers, and `must_stay` of them must remain.
+    /// A container cannot be evicted from a draining node: its service has `ready` ready
+    /// containers, and `must_stay` of them must remain.
     DrainBlocked { container: ContainerId, node: NodeId, ready: u16, must_stay: u16 },
     /// A draining node has no containers left.
     NodeDrained { node: NodeId },
     /// A drained node accepts work again.
     NodeUncordoned { node: NodeId },
-    /// All services are started again if `up` is true. Otherwise all containers are stopped, with dependencies last.
+    /// All services are started again if `up` is true. Otherwise all containers are stopped, with
+    /// dependencies last.
     ServicesSwitched { up: bool },
     /// An invariant was violated.
     Broken { violation: Violation },
@@ -239,15 +258,18 @@ pub enum EventKind {
     TaskUnblocked { task: TaskId },
     /// The queue's policy moved every task to its highest priority level.
     QueueBoosted,
-    /// A control node's disk now reports up to `writes` writes as durable although they are not. 0 ends the fault.
+    /// A control node's disk now reports up to `writes` writes as durable although they are not. 0
+    /// ends the fault.
     DiskLies { writes: u32 },
     /// A crash lost `writes` writes that the disk had reported as durable.
     DiskForgot { writes: u32 },
-    /// A control node now takes `delay` to process each message and timer. 0 restores its normal speed.
+    /// A control node now takes `delay` to process each message and timer. 0 restores its normal
+    /// speed.
     ReplicaSlowed { delay: Duration },
     /// The ledger opened a session for a client.
     SessionOpened { session: u32 },
-    /// A client repeated a submission that the ledger recorded as entry `index`, and gets the original response.
+    /// A client repeated a submission that the ledger recorded as entry `index`, and gets the
+    /// original response.
     SubmitRepeated { task: TaskId, session: u32, serial: u32, index: u64 },
     /// The container fails its checks and is marked as not ready, but keeps running.
     ContainerUnready { container: ContainerId, node: NodeId },
@@ -291,9 +313,11 @@ pub enum Rule {
     Order,
     /// An earlier leader made the decision, and its reason is no longer available.
     Inherited,
-    /// The kube-scheduler chose the node with the largest weighted sum of scores among those that pass all filters.
+    /// The kube-scheduler chose the node with the largest weighted sum of scores among those that
+    /// pass all filters.
     Kube,
-    /// The batch scheduler chose a node that holds the task's input, or else the one with the most free processors.
+    /// The batch scheduler chose a node that holds the task's input, or else the one with the most
+    /// free processors.
     Batch,
 }
 
@@ -360,11 +384,13 @@ pub enum MessageKind {
     Recall,
     /// A report that a task is done, from a worker to the control plane.
     Report,
-    /// A report that a task was stopped, with its remaining work, from a worker to the control plane.
+    /// A report that a task was stopped, with its remaining work, from a worker to the control
+    /// plane.
     Returned,
     /// A heartbeat from a worker to the control plane.
     Heartbeat,
-    /// An acknowledgement that a message was recorded, from the control plane to a worker or the gateway.
+    /// An acknowledgement that a message was recorded, from the control plane to a worker or the
+    /// gateway.
     Ack,
     /// A redirection from a control node that is not the leader, to a worker or the gateway.
     Redirect,
@@ -408,7 +434,8 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
-    /// The message kinds of Raft (protocol 0), in the order of its message table. They have their own variants because Raft was once the only protocol.
+    /// The message kinds of Raft (protocol 0), in the order of its message table. They have their
+    /// own variants because Raft was once the only protocol.
     const RAFT_KINDS: [Self; 11] = [
         Self::PreVote,
         Self::RequestVote,
@@ -431,7 +458,8 @@ impl MessageKind {
         }
     }
 
-    /// Returns the protocol-independent purpose of a consensus message, or `None` for any other message.
+    /// Returns the protocol-independent purpose of a consensus message, or `None` for any other
+    /// message.
     pub fn purpose(self) -> Option<Purpose> {
         let raft_index = || Self::RAFT_KINDS.iter().position(|kind| *kind == self);
         match self {

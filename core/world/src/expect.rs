@@ -1,8 +1,8 @@
 //! Expectations: the `expect` section of a scenario, checked against a run.
 //!
-//! An expectation names a metric by its path into the [`crate::view`], or states a condition ([`switchyard_trace::predicate`]), which
-//! is 1 when true and 0 when false, and gives bounds for the value. `scenario/figure.rs` validates the names, and
-//! [`METRICS`] has their labels and units.
+//! An expectation names a metric by its path into the [`crate::view`], or states a condition
+//! ([`switchyard_trace::predicate`]), which is 1 when true and 0 when false, and gives bounds for
+//! the value. `scenario/figure.rs` validates the names, and [`METRICS`] has their labels and units.
 
 mod metrics;
 
@@ -71,7 +71,8 @@ impl fmt::Display for Claim {
     }
 }
 
-/// Checks every expectation of `scenario` against `view` and `facts`, which usually describe the end of the run.
+/// Checks every expectation of `scenario` against `view` and `facts`, which usually describe the
+/// end of the run.
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
     let claim = |(name, bounds): (&String, &Bounds)| Claim {
         name: name.clone(),
@@ -87,12 +88,14 @@ pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)))
 }
 
-/// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a statistic without samples.
+/// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a
+/// statistic without samples.
 pub(crate) fn sampled_metric(view: &View, key: &str) -> Option<f64> {
     metric_value(view, key).filter(|_| !has_no_samples(view, key))
 }
 
-/// Returns whether `key` names a statistic whose population is empty. A view reports 0 for such a statistic, which would meet any upper bound.
+/// Returns whether `key` names a statistic whose population is empty. A view reports 0 for such a
+/// statistic, which would meet any upper bound.
 fn has_no_samples(view: &View, key: &str) -> bool {
     let sibling_key = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
     let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"]
@@ -137,7 +140,9 @@ pub fn unit(name: &str) -> Option<Unit> {
     metrics::describe(&released_name(name)).map(|(_, unit)| unit)
 }
 
-/// Returns the value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`, `workers.w1.utilisation` or `services.web.ready`, or `None` if there is no such metric.
+/// Returns the value of a metric such as `all.turnaround.mean`, `tasks.completed`,
+/// `classes.web.wait.p90`, `workers.w1.utilisation` or `services.web.ready`, or `None` if there is
+/// no such metric.
 pub fn metric_value(view: &View, name: &str) -> Option<f64> {
     let key = released_name(name);
     let name = key.as_str();

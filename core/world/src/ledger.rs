@@ -1,16 +1,24 @@
-//! The ledger: the scheduler's replicated state machine. Every decision is recorded in it before it takes effect.
+//! The ledger: the scheduler's replicated state machine. Every decision is recorded in it before it
+//! takes effect.
 //!
-//! [`Ledger::apply`] is pure and total: the same commands in the same order give the same ledger on every replica that applies
-//! them, and a command that no longer makes sense is refused with a reason instead of failing. That is what lets a
-//! replicated control plane put a log in front of it.
+//! [`Ledger::apply`] is pure and total: the same commands in the same order give the same ledger on
+//! every replica that applies them, and a command that no longer makes sense is refused with a
+//! reason instead of failing. That is what lets a replicated control plane put a log in front of
+//! it.
 //!
-//! The central idea is the attempt number, a fencing token. Each assignment of a task to a node increments it. Orders to workers and their reports carry the number, and any that carries an older one is refused. So a task of a lost node can be reassigned at once, although the lost node may still be running it, and is still completed exactly once.
+//! The central idea is the attempt number, a fencing token. Each assignment of a task to a node
+//! increments it. Orders to workers and their reports carry the number, and any that carries an
+//! older one is refused. So a task of a lost node can be reassigned at once, although the lost node
+//! may still be running it, and is still completed exactly once.
 //!
-//! A client that repeats a request because it got no reply receives the original reply: the ledger keeps client sessions with their replies ([`Ledger::record`]).
+//! A client that repeats a request because it got no reply receives the original reply: the ledger
+//! keeps client sessions with their replies ([`Ledger::record`]).
 //!
-//! The ledger also holds the believed state of each node, the tasks that a node declared dead may still be running, and the active policies, so that the next leader inherits them.
+//! The ledger also holds the believed state of each node, the tasks that a node declared dead may
+//! still be running, and the active policies, so that the next leader inherits them.
 //!
-//! The ledger contains neither queues nor the reasons for decisions, and drops tasks that ended long ago.
+//! The ledger contains neither queues nor the reasons for decisions, and drops tasks that ended
+//! long ago.
 
 mod command;
 mod container;
@@ -45,17 +53,21 @@ pub const RETAINED: usize = 1_024;
 pub struct Ledger {
     /// The records of the most recent tasks.
     records: Records,
-    /// The node records, indexed by node. Snapshots share the vector, because they are much more frequent than changes to nodes.
+    /// The node records, indexed by node. Snapshots share the vector, because they are much more
+    /// frequent than changes to nodes.
     nodes: Arc<Vec<NodeRecord>>,
-    /// The `(node, task, attempt)` of each task that a node was running when it was last declared dead. The node may still be running it.
+    /// The `(node, task, attempt)` of each task that a node was running when it was last declared
+    /// dead. The node may still be running it.
     orphans: Vec<(NodeId, TaskId, u32)>,
     /// The client sessions, with the log index at which each request was applied.
     sessions: Sessions<Index>,
     containers: Containers,
     shards: ShardMap,
-    /// The active policy choice, indexed by `PolicyFamily`. `None` means the scenario's initial policy.
+    /// The active policy choice, indexed by `PolicyFamily`. `None` means the scenario's initial
+    /// policy.
     policies: [Option<u16>; 4],
-    /// Whether reports are accepted regardless of their attempt number. Used by the test that shows why fencing is needed.
+    /// Whether reports are accepted regardless of their attempt number. Used by the test that shows
+    /// why fencing is needed.
     unfenced: bool,
     /// The highest term in which an applied entry was proposed.
     term: Term,
@@ -67,17 +79,19 @@ impl Ledger {
         self.unfenced = true;
     }
 
-    /// Records the term of the next entry, and returns whether an entry of a later term was applied before it.
+    /// Records the term of the next entry, and returns whether an entry of a later term was applied
+    /// before it.
     ///
-    /// Multi-Paxos can adopt an old leader's entry behind those of its successor. A decision in that entry was made for a
-    /// state that no longer exists, so it must not be applied.
+    /// Multi-Paxos can adopt an old leader's entry behind those of its successor. A decision in
+    /// that entry was made for a state that no longer exists, so it must not be applied.
     #[inline]
     pub(crate) fn observe_term(&mut self, term: Term) -> bool {
         self.term = self.term.max(term);
         term < self.term
     }
 
-    /// Replaces the session table with one that holds up to `capacity` sessions, and opens those in `open`.
+    /// Replaces the session table with one that holds up to `capacity` sessions, and opens those in
+    /// `open`.
     pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
         self.sessions = Sessions::new(capacity);
         for session in open {
@@ -100,7 +114,8 @@ impl Ledger {
         outcome
     }
 
-    /// Checks a client's command against the session table. For a duplicate, the stored reply is the log index at which it was first applied.
+    /// Checks a client's command against the session table. For a duplicate, the stored reply is
+    /// the log index at which it was first applied.
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, Index> {
         self.sessions.admit(stamp)
     }
@@ -110,7 +125,8 @@ impl Ledger {
         self.sessions.len()
     }
 
-    /// Returns the tasks that `node` was running when it was last declared dead, with their attempt numbers.
+    /// Returns the tasks that `node` was running when it was last declared dead, with their attempt
+    /// numbers.
     pub fn orphans(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
         self.orphans
             .iter()
@@ -205,7 +221,8 @@ impl Ledger {
         }
     }
 
-    /// Returns whether `command` was recorded before, so that it changes nothing and may be acknowledged.
+    /// Returns whether `command` was recorded before, so that it changes nothing and may be
+    /// acknowledged.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_recorded(&self, command: &Command) -> bool {
         match *command {
@@ -229,7 +246,8 @@ impl Ledger {
         self.is_recorded(command)
     }
 
-    /// Returns whether `command` is a worker's report that was recorded before under the same attempt number.
+    /// Returns whether `command` is a worker's report that was recorded before under the same
+    /// attempt number.
     pub fn is_duplicate_report(&self, command: &Command) -> bool {
         let has_state = |task, node, attempt, status| {
             let is_match = |record: &Record| {
@@ -255,7 +273,8 @@ impl Ledger {
         self.is_duplicate_report(command)
     }
 
-    /// Returns the task's current attempt number if `command` is a report whose attempt can never be current again.
+    /// Returns the task's current attempt number if `command` is a report whose attempt can never
+    /// be current again.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fences(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) =
@@ -302,7 +321,8 @@ impl Ledger {
         self.nodes.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// Returns the active policy choice for `family`, or `None` while the scenario's initial policy applies.
+    /// Returns the active policy choice for `family`, or `None` while the scenario's initial policy
+    /// applies.
     pub fn policy(&self, family: PolicyFamily) -> Option<u16> {
         self.policies[family as usize]
     }
@@ -348,7 +368,8 @@ impl Ledger {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
-        // Tasks can be recorded in another order than they were numbered, because messages overtake each other.
+        // Tasks can be recorded in another order than they were numbered, because messages overtake
+        // each other.
         if self.records.is_next(task) {
             let has_ended = |record: &Record| {
                 matches!(record.status, Some(TaskStatus::Completed | TaskStatus::Rejected))
@@ -364,7 +385,8 @@ impl Ledger {
         Outcome::Applied { attempt: 0 }
     }
 
-    /// Takes a task away from its node. A node that is only believed to be lost may keep running it, so it is recorded as an orphan.
+    /// Takes a task away from its node. A node that is only believed to be lost may keep running
+    /// it, so it is recorded as an orphan.
     fn requeue(&mut self, task: TaskId, attempt: u32, reason: RequeueReason) -> Outcome {
         let mut held_by = None;
         let outcome = self.update_if_current(task, None, attempt, |record| {
@@ -380,7 +402,8 @@ impl Ledger {
         outcome
     }
 
-    /// Drops the orphans of a node that has restarted or is declared dead again, if `outcome` is `Applied`. Returns `outcome`.
+    /// Drops the orphans of a node that has restarted or is declared dead again, if `outcome` is
+    /// `Applied`. Returns `outcome`.
     fn forget_orphans(&mut self, node: NodeId, outcome: Outcome) -> Outcome {
         if let Outcome::Applied { .. } = outcome {
             self.orphans.retain(|(owner, ..)| *owner != node);
@@ -404,7 +427,8 @@ impl Ledger {
         Outcome::Applied { attempt: record.attempt }
     }
 
-    /// Applies `change` to an assigned task if `attempt` (and `node`, if given) matches the current assignment.
+    /// Applies `change` to an assigned task if `attempt` (and `node`, if given) matches the current
+    /// assignment.
     #[inline]
     fn update_if_current(
         &mut self,

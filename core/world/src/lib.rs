@@ -1,6 +1,8 @@
 //! The simulation: one clock, one network, clients, control plane and workers.
 //!
-//! This crate must not depend on built-in scenarios, rewinding, or any file format. Programs use it through the crate `switchyard`, whose documentation gives an overview. On its own it promises no compatibility.
+//! This crate must not depend on built-in scenarios, rewinding, or any file format. Programs use it
+//! through the crate `switchyard`, whose documentation gives an overview. On its own it promises no
+//! compatibility.
 
 pub mod swarm;
 pub mod view;

@@ -1,6 +1,9 @@
 //! Progress (liveness): what a run has left undone, since when, and why.
 //!
-//! The liveness property: once the last fault has ended, with a majority up and enough capacity for the work, no task waits longer than [`Unfinished::bound`] for anything but other running tasks. So a finite workload ends within its total work plus that bound for each task. If being stuck is the correct behaviour, the [`Cause`] gives the reason and the property holds.
+//! The liveness property: once the last fault has ended, with a majority up and enough capacity for
+//! the work, no task waits longer than [`Unfinished::bound`] for anything but other running tasks.
+//! So a finite workload ends within its total work plus that bound for each task. If being stuck is
+//! the correct behaviour, the [`Cause`] gives the reason and the property holds.
 //!
 //! ```
 //! # mod switchyard { pub use {switchyard_base::clock, switchyard_world::progress, switchyard_scenario as scenario, switchyard_world::world}; }
@@ -13,7 +16,8 @@
 //! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (1, Cause::Undetected, false));
 //! ```
 //!
-//! Two cases do not count as violations: a task that starves while others keep the workers busy, and a task that is restarted again and again. The latter is reported as [`Cause::Restarted`].
+//! Two cases do not count as violations: a task that starves while others keep the workers busy,
+//! and a task that is restarted again and again. The latter is reported as [`Cause::Restarted`].
 
 use crate::view::Stat;
 use serde::Serialize;
@@ -26,21 +30,27 @@ use switchyard_base::clock::{Duration, Time};
 pub struct Progress {
     /// The unfinished work, or `None` if every task that arrived has ended.
     pub unfinished: Option<Unfinished>,
-    /// The number of tasks counted as rejected that were in fact cancelled: redundant copies that lost, and abandoned attempts.
+    /// The number of tasks counted as rejected that were in fact cancelled: redundant copies that
+    /// lost, and abandoned attempts.
     pub cancelled: u64,
-    /// Microseconds in which nothing could be committed: there was no leader, or it could not reach a quorum that writes.
+    /// Microseconds in which nothing could be committed: there was no leader, or it could not reach
+    /// a quorum that writes.
     pub unavailable_us: u64,
-    /// The number of times that a primary resumed serving in the same view, after its lease had lapsed or it had restarted.
+    /// The number of times that a primary resumed serving in the same view, after its lease had
+    /// lapsed or it had restarted.
     pub renewals: u64,
-    /// The number of times that a successor took over from a failed leader. The first election is not one of them.
+    /// The number of times that a successor took over from a failed leader. The first election is
+    /// not one of them.
     pub failovers: u64,
-    /// The seconds from a leader's failure until its successor serves. An unfinished failover counts with its time so far.
+    /// The seconds from a leader's failure until its successor serves. An unfinished failover
+    /// counts with its time so far.
     pub failover: Option<Stat>,
     /// The time at which the last leader failed, while it has no successor.
     pub leader_failed_at: Option<Time>,
     /// The seconds from sending a write to its acknowledgement, in a scenario with `compare`.
     pub write_latency: Option<Stat>,
-    /// The number of reads that were requested from control nodes, including those that got no answer.
+    /// The number of reads that were requested from control nodes, including those that got no
+    /// answer.
     pub reads: u64,
 }
 
@@ -49,11 +59,13 @@ pub struct Progress {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct Unfinished {
-    /// The number of unfinished tasks. It excludes periodic jobs that are released as the run ends, so it may be 0.
+    /// The number of unfinished tasks. It excludes periodic jobs that are released as the run ends,
+    /// so it may be 0.
     pub tasks: u64,
     /// The number of stuck tasks, or 0 if all tasks are running or waiting their turn.
     pub stuck: u64,
-    /// The time at which the first task became stuck or, if none is stuck, the arrival time of the oldest task.
+    /// The time at which the first task became stuck or, if none is stuck, the arrival time of the
+    /// oldest task.
     pub since: Time,
     /// The main reason why the tasks are unfinished.
     pub cause: Cause,
@@ -69,7 +81,8 @@ pub struct Unfinished {
 
 macro_rules! causes {
     ($($name:ident: $description:literal,)+) => {
-        /// The reason why tasks are unfinished. If several apply, the first in declaration order is reported.
+        /// The reason why tasks are unfinished. If several apply, the first in declaration order is
+        /// reported.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(rename_all = "snake_case")]
@@ -81,7 +94,8 @@ macro_rules! causes {
             /// Every cause.
             pub const ALL: &'static [Self] = &[$(Self::$name,)+];
 
-            /// Returns an English clause that describes the cause, with `{0}` as a placeholder for [`Unfinished::subject`].
+            /// Returns an English clause that describes the cause, with `{0}` as a placeholder for
+            /// [`Unfinished::subject`].
             pub fn words(self) -> &'static str {
                 match self { $(Self::$name => $description,)+ }
             }

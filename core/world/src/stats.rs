@@ -1,6 +1,9 @@
 //! Statistics of a run, gathered online in bounded memory.
 //!
-//! Means are exact. Percentiles are exact for up to [`EXACT`] tasks of a class (nearest rank). Beyond that they come from a histogram with a relative bucket width of 1/64. Time averages integrate step functions exactly, in integers, and a [`crate::view::Series`] keeps their history in at most [`crate::view::SERIES_BUCKETS`] buckets.
+//! Means are exact. Percentiles are exact for up to [`EXACT`] tasks of a class (nearest rank).
+//! Beyond that they come from a histogram with a relative bucket width of 1/64. Time averages
+//! integrate step functions exactly, in integers, and a [`crate::view::Series`] keeps their history
+//! in at most [`crate::view::SERIES_BUCKETS`] buckets.
 
 mod flow;
 mod usage;
@@ -26,7 +29,8 @@ use switchyard_base::order::sort;
 // An older name, kept for compatibility.
 pub use self::TrendBuilder as Gatherer;
 
-/// The number of samples per class that are kept individually before they are moved into histograms.
+/// The number of samples per class that are kept individually before they are moved into
+/// histograms.
 pub const EXACT: usize = 1_024;
 
 /// The initial bucket width of time series.
@@ -35,7 +39,8 @@ const FIRST_WIDTH: Duration = Duration(10_000);
 /// Slowdowns are kept in thousandths.
 const SLOWDOWN_UNIT: f64 = 1_000.0;
 
-/// The measurements of one completed task. Times are in microseconds, and the slowdown is in thousandths.
+/// The measurements of one completed task. Times are in microseconds, and the slowdown is in
+/// thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
     /// The time from the task's arrival until it first runs.
@@ -48,7 +53,8 @@ pub struct Sample {
     pub slowdown: u64,
 }
 
-// Indices into `Sample::fields`, and into the arrays of `ClassStats` that have one element per field.
+// Indices into `Sample::fields`, and into the arrays of `ClassStats` that have one element per
+// field.
 const RESPONSE: usize = 0;
 const WAIT: usize = 1;
 const TURNAROUND: usize = 2;
@@ -123,9 +129,11 @@ impl Mean {
     }
 }
 
-/// Returns the approximate length that a queue can reach after `arrivals` arrivals without being overloaded.
+/// Returns the approximate length that a queue can reach after `arrivals` arrivals without being
+/// overloaded.
 ///
-/// At a load of exactly 1, arrivals minus departures is a random walk whose standard deviation is √(2n).
+/// At a load of exactly 1, arrivals minus departures is a random walk whose standard deviation is
+/// √(2n).
 #[doc(hidden)]
 pub fn max_stable_queue(arrivals: f64) -> f64 {
     (2.0 * arrivals).sqrt()
@@ -148,7 +156,8 @@ pub struct ClassStats {
 }
 
 impl ClassStats {
-    /// Records one completed task. `lateness` is the number of microseconds by which it missed its deadline, if it had one.
+    /// Records one completed task. `lateness` is the number of microseconds by which it missed its
+    /// deadline, if it had one.
     #[inline]
     pub fn record(&mut self, sample: Sample, weight: u32, lateness: Option<i64>) {
         self.tasks += 1;
@@ -163,7 +172,8 @@ impl ClassStats {
         self.recent.push(sample);
     }
 
-    /// Moves the recent samples into the sums and histograms. Batching this keeps the common path to a single push.
+    /// Moves the recent samples into the sums and histograms. Batching this keeps the common path
+    /// to a single push.
     #[cold]
     fn flush(&mut self) {
         let recent = std::mem::take(&mut self.recent);
@@ -224,7 +234,8 @@ impl ClassStats {
         self.summary_with(std::iter::empty())
     }
 
-    /// Returns a summary whose lateness and tardiness also cover unfinished tasks. `overdue` yields how far each of them is past its deadline.
+    /// Returns a summary whose lateness and tardiness also cover unfinished tasks. `overdue` yields
+    /// how far each of them is past its deadline.
     pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
         let mut with_overdue = self.deadlines;
         overdue.for_each(|lateness| with_overdue.record(lateness.0 as i64));
@@ -274,7 +285,8 @@ impl ClassStats {
         (self.tasks > 0).then(|| self.stat(&self.with_recent_sums(), TURNAROUND))
     }
 
-    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count` additional samples as infinite. Returns `None` if there are no samples.
+    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count`
+    /// additional samples as infinite. Returns `None` if there are no samples.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
         let field_index = ["response", "wait", "turnaround", "slowdown"]
             .iter()
@@ -331,12 +343,14 @@ impl ClassStats {
     }
 }
 
-/// Returns the divisor that converts a field of [`Sample::fields`] to seconds, or to a plain ratio for the slowdown.
+/// Returns the divisor that converts a field of [`Sample::fields`] to seconds, or to a plain ratio
+/// for the slowdown.
 fn unit_of(field_index: usize) -> f64 {
     if field_index == SLOWDOWN { SLOWDOWN_UNIT } else { 1e6 }
 }
 
-/// Returns Jain's fairness index of `amounts`, (Σx)² / (n Σx²), which is 1 when all are equal or all zero.
+/// Returns Jain's fairness index of `amounts`, (Σx)² / (n Σx²), which is 1 when all are equal or
+/// all zero.
 pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
     let (count, sum, squares) = amounts
         .fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));

@@ -1,6 +1,9 @@
 //! Random faults: expands the fault rates of a scenario into the steps of a script.
 //!
-//! All faults are drawn before the run begins. Each kind has its own random stream, so changing the rate of one kind does not move the others. Every fault ends after a while, and everything is repaired at the end of the fault period, so that later failures cannot be blamed on an active fault. Only corrupted log entries are not repaired.
+//! All faults are drawn before the run begins. Each kind has its own random stream, so changing the
+//! rate of one kind does not move the others. Every fault ends after a while, and everything is
+//! repaired at the end of the fault period, so that later failures cannot be blamed on an active
+//! fault. Only corrupted log entries are not repaired.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -25,7 +28,8 @@ const MAX_LOST_WRITES: u64 = 16;
 /// The number of entries at the end of a log from which the one to corrupt is chosen.
 const CORRUPTION_WINDOW: u64 = 16;
 
-/// Returns the random faults of `scenario` in chronological order, or nothing if it configures none. `controls` and `workers` are the names of the control and worker nodes.
+/// Returns the random faults of `scenario` in chronological order, or nothing if it configures
+/// none. `controls` and `workers` are the names of the control and worker nodes.
 pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
     scenario
         .faults
@@ -162,7 +166,8 @@ struct FaultScriptBuilder<'a> {
 }
 
 impl FaultScriptBuilder<'_> {
-    /// Adds faults of one kind at a mean `rate` per second. `fault` returns the input that injects a fault and, if there is one, the input that ends it.
+    /// Adds faults of one kind at a mean `rate` per second. `fault` returns the input that injects
+    /// a fault and, if there is one, the input that ends it.
     fn draw(
         &mut self,
         kind: &str,
@@ -189,7 +194,8 @@ impl FaultScriptBuilder<'_> {
         }
     }
 
-    /// Appends steps that repair everything at the end of the fault period, and returns all steps sorted by time. The repairs have no effect on healthy nodes.
+    /// Appends steps that repair everything at the end of the fault period, and returns all steps
+    /// sorted by time. The repairs have no effect on healthy nodes.
     fn heal_all(mut self, controls: &[String], workers: &[String]) -> Vec<Step> {
         let at = self.faults.until;
         self.steps.push(Step { at, input: Input::Heal(All::All) });

@@ -1,6 +1,7 @@
 //! The view: a snapshot of a run at one point in time, as plain data.
 //!
-//! The web page, the command line and the tests read these types. They have no behaviour and expose no internals of the simulation. Colours, wording and layout are left to the consumer.
+//! The web page, the command line and the tests read these types. They have no behaviour and expose
+//! no internals of the simulation. Colours, wording and layout are left to the consumer.
 
 mod batch;
 mod container;
@@ -72,7 +73,8 @@ pub struct View {
     pub control: Vec<ControlView>,
     /// The counters of the replicated control plane.
     pub control_tally: ControlTally,
-    /// The control node that the gateway believes to be the leader; `None` with the control plane `none`.
+    /// The control node that the gateway believes to be the leader; `None` with the control plane
+    /// `none`.
     pub gateway_leader: Option<ReplicaId>,
     /// The directed network links that are cut, as pairs of source and destination.
     pub cuts: Vec<(Site, Site)>,
@@ -100,7 +102,8 @@ pub struct View {
     pub metrics: Metrics,
 }
 
-/// The maximum number of items that a view includes from one list. The full length is reported separately.
+/// The maximum number of items that a view includes from one list. The full length is reported
+/// separately.
 pub const SHOWN: usize = 64;
 
 /// An active policy.
@@ -137,7 +140,8 @@ pub struct ClassView {
     pub metrics: Summary,
 }
 
-/// Tasks that wait, in the order in which they would run if nothing changed, at most [`SHOWN`] of them.
+/// Tasks that wait, in the order in which they would run if nothing changed, at most [`SHOWN`] of
+/// them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct QueueView {
@@ -147,7 +151,8 @@ pub struct QueueView {
     pub limit: Option<u32>,
     /// The tasks at the front of the queue.
     pub tasks: Vec<TaskView>,
-    /// The tasks that are blocked on I/O and will return to this queue, soonest first, at most [`SHOWN`] of them. They do not count as waiting in the queue.
+    /// The tasks that are blocked on I/O and will return to this queue, soonest first, at most
+    /// [`SHOWN`] of them. They do not count as waiting in the queue.
     pub blocked: Vec<BlockedView>,
 }
 
@@ -181,7 +186,8 @@ pub struct WorkerView {
     pub cordoned: bool,
     /// The taints that keep containers off the worker, each as `key=value`.
     pub taints: Vec<String>,
-    /// The control node that the worker believes to be the leader; `None` with the control plane `none`.
+    /// The control node that the worker believes to be the leader; `None` with the control plane
+    /// `none`.
     pub leader: Option<ReplicaId>,
     /// The highest term that the worker has seen. It refuses orders from earlier terms.
     pub term: u32,
@@ -195,7 +201,8 @@ pub struct WorkerView {
     pub speed: f64,
     /// The speed with which the worker was created.
     pub nominal_speed: f64,
-    /// The fraction of `speed` at which each task runs. It is below 1 when the worker shares its processors among more tasks than it has processors.
+    /// The fraction of `speed` at which each task runs. It is below 1 when the worker shares its
+    /// processors among more tasks than it has processors.
     pub part: f64,
     /// The relative share of the tasks that the worker should get.
     pub weight: u32,
@@ -308,7 +315,8 @@ pub struct VertexView {
     pub after: Vec<u32>,
     /// The length of the longest chain of tasks that precede this one.
     pub level: u32,
-    /// Whether the task is on the critical path, the path through the graph with the most work. Exactly one path is marked: ties go to the path through the lowest indices.
+    /// Whether the task is on the critical path, the path through the graph with the most work.
+    /// Exactly one path is marked: ties go to the path through the lowest indices.
     pub critical: bool,
 }
 
@@ -367,7 +375,8 @@ pub struct MessageView {
     pub granted: Option<bool>,
 }
 
-/// Task counts. `arrived` is the sum of `submitting`, `waiting`, `running`, `completed` and `rejected`.
+/// Task counts. `arrived` is the sum of `submitting`, `waiting`, `running`, `completed` and
+/// `rejected`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Tally {
@@ -375,7 +384,8 @@ pub struct Tally {
     pub arrived: u64,
     /// The number of tasks that are sent but not yet recorded in the ledger.
     pub submitting: u64,
-    /// The number of tasks that are in the central queue or a worker's queue, in transit to a worker, or blocked on I/O.
+    /// The number of tasks that are in the central queue or a worker's queue, in transit to a
+    /// worker, or blocked on I/O.
     pub waiting: u64,
     /// The number of running tasks.
     pub running: u64,
@@ -387,9 +397,11 @@ pub struct Tally {
     pub requeued: u64,
     /// Orders and reports refused because their attempt number was not the current one.
     pub fenced: u64,
-    /// The number of times that a task was assigned to a different node than the previous task with the same key.
+    /// The number of times that a task was assigned to a different node than the previous task with
+    /// the same key.
     pub moved: u64,
-    /// The number of times that a running task was preempted or recalled. The end of a time slice does not count.
+    /// The number of times that a running task was preempted or recalled. The end of a time slice
+    /// does not count.
     pub preempted: u64,
 }
 
@@ -409,14 +421,17 @@ pub struct Metrics {
     pub mean_in_system: f64,
     /// Mean number of tasks that neither run nor do I/O, since the start.
     pub mean_waiting: f64,
-    /// The mean absolute difference between the predicted and the actual work of completed tasks, in seconds.
+    /// The mean absolute difference between the predicted and the actual work of completed tasks,
+    /// in seconds.
     pub prediction_error: f64,
-    /// Jain's fairness index of the nodes' utilisation: 1 when all are equally busy, 1/n when one does it all.
+    /// Jain's fairness index of the nodes' utilisation: 1 when all are equally busy, 1/n when one
+    /// does it all.
     pub balance: f64,
-    /// Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down alike. With fewer than
-    /// two tenants, that of the tasks' slowdowns.
+    /// Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down
+    /// alike. With fewer than two tenants, that of the tasks' slowdowns.
     pub fairness: f64,
-    /// The number of tasks that missed their deadline: completed late, rejected, or overdue and unfinished.
+    /// The number of tasks that missed their deadline: completed late, rejected, or overdue and
+    /// unfinished.
     pub missed: u64,
     /// The total cost of the nodes: each node's price multiplied by its time in service.
     pub cost: f64,
@@ -443,7 +458,10 @@ pub struct Metrics {
     pub disks: Option<DiskFigures>,
 }
 
-/// Statistics of completed tasks, with times in seconds. Percentiles use the nearest rank: the smallest observed value such that at least p percent are no larger. Beyond the first 1,024 tasks they come from a histogram with a relative bucket width of 1/64, so they are at most 1.6 % too high.
+/// Statistics of completed tasks, with times in seconds. Percentiles use the nearest rank: the
+/// smallest observed value such that at least p percent are no larger. Beyond the first 1,024 tasks
+/// they come from a histogram with a relative bucket width of 1/64, so they are at most 1.6 % too
+/// high.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Summary {
@@ -463,9 +481,12 @@ pub struct Summary {
     pub due: u64,
     /// The number of tasks that were completed after their deadline.
     pub late: u64,
-    /// The maximum lateness (completion time minus deadline) in seconds, which is negative if all tasks were on time. In this field and in `mean_tardiness`, an unfinished task past its deadline counts as if it ended now.
+    /// The maximum lateness (completion time minus deadline) in seconds, which is negative if all
+    /// tasks were on time. In this field and in `mean_tardiness`, an unfinished task past its
+    /// deadline counts as if it ended now.
     pub max_lateness: f64,
-    /// The mean tardiness of tasks with a deadline, in seconds: the time from deadline to completion, or 0 for a task that was on time.
+    /// The mean tardiness of tasks with a deadline, in seconds: the time from deadline to
+    /// completion, or 0 for a task that was on time.
     pub mean_tardiness: f64,
     /// Mean turnaround in which each task counts by its weight, seconds.
     pub weighted_turnaround: f64,
@@ -484,7 +505,8 @@ pub struct Stat {
     pub max: f64,
 }
 
-/// Time series in buckets of equal width. The width doubles whenever there would be more than [`SERIES_BUCKETS`] buckets.
+/// Time series in buckets of equal width. The width doubles whenever there would be more than
+/// [`SERIES_BUCKETS`] buckets.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Series {
@@ -502,7 +524,9 @@ pub struct Series {
     pub latency: Latency,
 }
 
-/// Turnaround times of completed tasks, in seconds: percentiles over time, in at most [`LATENCY_BUCKETS`] buckets of equal width, and the distribution over the whole run. Percentiles use the nearest rank and are too high by at most 1/16.
+/// Turnaround times of completed tasks, in seconds: percentiles over time, in at most
+/// [`LATENCY_BUCKETS`] buckets of equal width, and the distribution over the whole run. Percentiles
+/// use the nearest rank and are too high by at most 1/16.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Latency {
@@ -514,7 +538,8 @@ pub struct Latency {
     pub p95: Vec<f32>,
     /// The 99th percentile.
     pub p99: Vec<f32>,
-    /// The histogram of the whole run, as ascending pairs of inclusive upper bound and task count. Empty bars are omitted. There are two bars per power of two.
+    /// The histogram of the whole run, as ascending pairs of inclusive upper bound and task count.
+    /// Empty bars are omitted. There are two bars per power of two.
     pub bars: Vec<(f64, u32)>,
 }
 
@@ -544,7 +569,8 @@ pub struct Span {
     pub end: Option<Time>,
     /// The reason why the span ended.
     pub outcome: Outcome,
-    /// The lane on the node, counted from 0: a node that runs several tasks at once has several. I/O has lanes of its own.
+    /// The lane on the node, counted from 0: a node that runs several tasks at once has several.
+    /// I/O has lanes of its own.
     pub lane: u16,
     /// The event that began the span.
     pub started: Seq,

@@ -1,7 +1,10 @@
-//! The world: the discrete-event simulation. It has one clock, one network, clients, a control plane with its ledger and
-//! dispatcher, and workers.
+//! The world: the discrete-event simulation. It has one clock, one network, clients, a control
+//! plane with its ledger and dispatcher, and workers.
 //!
-//! The world advances by steps. A step handles the earliest entry of the event queue or, once nothing more is due at the current time, one decision of a dispatcher or a worker. Because decisions come last, they see every event of the same instant: two tasks that arrive together are both in the queue before the shorter one is chosen.
+//! The world advances by steps. A step handles the earliest entry of the event queue or, once
+//! nothing more is due at the current time, one decision of a dispatcher or a worker. Because
+//! decisions come last, they see every event of the same instant: two tasks that arrive together
+//! are both in the queue before the shorter one is chosen.
 //!
 //! Each part adds handlers to [`World`] in a folder of its own:
 //!
@@ -26,7 +29,10 @@
 //! | `failover` | the time from a leader's failure to its successor |
 //! | `view` | read models for the page and for reports |
 //!
-//! When the control plane is `none`, a proposed command is applied at once (`control::propose`). A replicated control plane passes it through the log first: `control::effects` performs the protocol's effects, `control::apply` applies committed entries to the ledger, and a command's side effects happen on the node that applies it.
+//! When the control plane is `none`, a proposed command is applied at once (`control::propose`). A
+//! replicated control plane passes it through the log first: `control::effects` performs the
+//! protocol's effects, `control::apply` applies committed entries to the ledger, and a command's
+//! side effects happen on the node that applies it.
 
 mod setup;
 mod timer;
@@ -121,7 +127,8 @@ pub struct World {
     event_queue: EventQueue<Timer>,
     /// The number of recurring timers in `event_queue`: heartbeats and their timeouts.
     periodic_timers: usize,
-    /// Whether the caller may still schedule inputs beyond the script. If so, the run does not stop when it becomes idle.
+    /// Whether the caller may still schedule inputs beyond the script. If so, the run does not stop
+    /// when it becomes idle.
     expects_input: bool,
     /// Whether the run would have stopped as idle if `expects_input` had not been set.
     skipped_quiescence: bool,
@@ -139,7 +146,8 @@ pub struct World {
     policy_choices: Vec<PolicyChoice>,
     /// The sets of candidates that load balancers have chosen among, indexed by set number.
     candidate_sets: Vec<CandidateSet>,
-    /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on them.
+    /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on
+    /// them.
     spare_route: Option<Box<Route>>,
     /// The nodes of the control plane, indexed by ID; exactly one with the control plane `none`.
     control_nodes: Vec<ControlNode>,
@@ -162,11 +170,13 @@ pub struct World {
     /// [`World::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
     usage: Usage,
-    /// The next time at which a bucket of `usage` or a one-second interval of the client metrics ends.
+    /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
+    /// ends.
     next_meter_reading: Time,
     latency_percentiles: Tails,
     class_stats: Vec<ClassStats>,
-    /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by tenant.
+    /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by
+    /// tenant.
     tenant_slowdowns: Vec<(u64, u128)>,
     /// The mean absolute difference between predicted and actual work.
     prediction_error: Mean,
@@ -179,7 +189,8 @@ pub struct World {
     violation_seq: Option<Seq>,
     /// The candidates of the decision in progress. Empty between steps.
     candidates: Vec<Candidate>,
-    /// The data needed to explain the decision in progress, if it follows the kube-scheduler's rules. `None` between steps.
+    /// The data needed to explain the decision in progress, if it follows the kube-scheduler's
+    /// rules. `None` between steps.
     decision: Option<PlacementDecision>,
     recent_decisions: RecentDecisions,
 }
@@ -192,7 +203,8 @@ impl World {
     /// Creates the initial world of `scenario`.
     ///
     /// # Errors
-    /// Returns an error if the scenario is invalid. The error describes the first problem and gives its path.
+    /// Returns an error if the scenario is invalid. The error describes the first problem and gives
+    /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
         Self::build(scenario, &Additions::default(), scenario.seed).map_err(without_path)
@@ -207,7 +219,8 @@ impl World {
         Self::build(&config.scenario, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
-    /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of all other random draws: latencies, elections, ties and faults.
+    /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of
+    /// all other random draws: latencies, elections, ties and faults.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as [`World::new`] does.
@@ -220,7 +233,8 @@ impl World {
         Self::with_seed_offset(scenario, seed_offset)
     }
 
-    /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the tasks.
+    /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the
+    /// tasks.
     #[doc(hidden)]
     pub fn from_config_with_seed_offset(
         config: &RunConfig,
@@ -234,7 +248,8 @@ impl World {
         Self::build(&reseeded, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
-    /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to test that the checker notices.
+    /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to
+    /// test that the checker notices.
     #[doc(hidden)]
     pub fn disable_fencing(&mut self) {
         self.control_nodes.iter_mut().for_each(|control| control.ledger.disable_fencing());
@@ -244,7 +259,8 @@ impl World {
         }
     }
 
-    /// Builds the initial world. `task_seed` seeds the tasks, and `scenario.seed` seeds everything else.
+    /// Builds the initial world. `task_seed` seeds the tasks, and `scenario.seed` seeds everything
+    /// else.
     fn build(scenario: &Scenario, additions: &Additions, task_seed: u64) -> Result<Self, String> {
         let setup = Setup::new(scenario, additions)?;
         let mut world = Self {
@@ -386,17 +402,21 @@ impl World {
         self.script.push(step);
     }
 
-    /// Returns the number of inputs added by [`World::schedule`] beyond those of the scenario's script.
+    /// Returns the number of inputs added by [`World::schedule`] beyond those of the scenario's
+    /// script.
     pub fn scheduled(&self) -> usize {
         self.script.len() - self.setup.script_steps
     }
 
-    /// Sets whether the caller will schedule another input later. This makes a run that receives its inputs one by one identical to a run that has them all in its script.
+    /// Sets whether the caller will schedule another input later. This makes a run that receives
+    /// its inputs one by one identical to a run that has them all in its script.
     pub fn await_input(&mut self, expects_input: bool) {
         self.expects_input = expects_input;
     }
 
-    /// Returns whether only heartbeats are left unless an input arrives, or whether the run has continued only because an input is expected. Events after that point are meaningless if no input comes.
+    /// Returns whether only heartbeats are left unless an input arrives, or whether the run has
+    /// continued only because an input is expected. Events after that point are meaningless if no
+    /// input comes.
     pub fn is_idle(&self) -> bool {
         self.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
     }
@@ -406,7 +426,8 @@ impl World {
         self.is_idle()
     }
 
-    /// Returns the approximate size of a clone in bytes, based on the parts that grow with nodes, tasks and logs.
+    /// Returns the approximate size of a clone in bytes, based on the parts that grow with nodes,
+    /// tasks and logs.
     pub fn size_bytes(&self) -> usize {
         const FIXED_BYTES: usize = 200_000;
         const WORKER_BYTES: usize = 2_048;
@@ -437,7 +458,8 @@ impl World {
         self.size_bytes()
     }
 
-    /// Returns the time of the next step, or `None` if nothing is left to happen before the end of the run.
+    /// Returns the time of the next step, or `None` if nothing is left to happen before the end of
+    /// the run.
     pub fn next_time(&mut self) -> Option<Time> {
         if self.script_fault().is_some() {
             return None;
@@ -459,7 +481,8 @@ impl World {
         self.run_some(until, u64::MAX, sink);
     }
 
-    /// Runs like [`World::run`], but takes at most `steps` steps. Returns whether it finished before reaching that limit.
+    /// Runs like [`World::run`], but takes at most `steps` steps. Returns whether it finished
+    /// before reaching that limit.
     pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
         let until = until.min(self.setup.until);
         if self.take_steps(until, steps, sink) == steps {
@@ -542,7 +565,8 @@ impl World {
         }
     }
 
-    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first service replica to start at an instant would get every waiting request.
+    /// Returns whether the dispatcher must let the workers decide first. Otherwise the first
+    /// service replica to start at an instant would get every waiting request.
     #[inline]
     fn awaits_replicas(&self, control: ReplicaId) -> bool {
         self.is_elastic()
@@ -566,7 +590,8 @@ impl World {
         !self.expects_input && self.is_quiescent()
     }
 
-    /// Returns whether only heartbeats are left and no failure is waiting to be detected. Replicated control nodes are never quiescent.
+    /// Returns whether only heartbeats are left and no failure is waiting to be detected.
+    /// Replicated control nodes are never quiescent.
     #[inline]
     fn is_quiescent(&self) -> bool {
         self.event_queue.len() == self.periodic_timers

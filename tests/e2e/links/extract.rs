@@ -1,4 +1,5 @@
-//! Extracts the links and anchors from a file of the site, and detects which application the file hosts.
+//! Extracts the links and anchors from a file of the site, and detects which application the file
+//! hosts.
 
 use std::{cell::RefCell, collections::BTreeSet};
 
@@ -84,7 +85,8 @@ impl FileLinks {
         }
     }
 
-    /// Collects the links of a script: strings that begin with `./` or `../`, except for object keys.
+    /// Collects the links of a script: strings that begin with `./` or `../`, except for object
+    /// keys.
     fn scan_script(&mut self, text: &str) {
         for quote in ['"', '\''] {
             for (offset, _) in text.match_indices(&format!("{quote}.")) {
@@ -166,7 +168,8 @@ impl FileLinks {
         }
     }
 
-    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a built-in name or inline YAML.
+    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a
+    /// built-in name or inline YAML.
     fn scan_scenario(&mut self, scenario: &str) {
         let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario)
             || link::RunLink::decode(scenario).is_ok();

@@ -1,4 +1,5 @@
-//! A score reaches a course system that behaves like Moodle, for the right student and attempt, whatever the network does.
+//! A score reaches a course system that behaves like Moodle, for the right student and attempt,
+//! whatever the network does.
 //!
 //! Packing takes seconds, so several cases share a package. Each has a student of its own.
 
@@ -96,7 +97,8 @@ async fn failing_requests(moodle: &Moodle<'_>) -> Result<()> {
 
 async fn outage_during_a_commit(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-c").await?;
-    // The first request after a value is set finds the network down, and the next one finds it up again.
+    // The first request after a value is set finds the network down, and the next one finds it up
+    // again.
     let outage = "const view = moodle.lesson.defaultView, { fetch } = view;
         Object.assign(moodle, { losesCommits: true, writeCount: 0 });
         view.fetch = (...args) => {
@@ -109,7 +111,8 @@ async fn outage_during_a_commit(moodle: &Moodle<'_>) -> Result<()> {
     expect_solved(moodle).await
 }
 
-/// No page can notice that a single commit is lost while its other requests succeed. A later commit or launch makes up for it.
+/// No page can notice that a single commit is lost while its other requests succeed. A later commit
+/// or launch makes up for it.
 async fn unnoticed_loss(moodle: &Moodle<'_>) -> Result<()> {
     for (student, relaunches) in [("student-d", true), ("student-e", false)] {
         moodle.launch(student).await?;

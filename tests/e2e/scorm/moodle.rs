@@ -22,7 +22,8 @@ pub struct Moodle<'a> {
     pub page: &'a Page,
 }
 
-/// Packs what `choices` select in the guide's form and runs `test`. Fails if the page ever claims a score that has not arrived.
+/// Packs what `choices` select in the guide's form and runs `test`. Fails if the page ever claims a
+/// score that has not arrived.
 pub async fn with_moodle(
     name: &str,
     choices: &[(&str, &str)],

@@ -1,5 +1,6 @@
-//! Entries committed per second on 3 and 5 replicas in one thread, 16-byte entries, pipelined in batches of 1, 16 and
-//! 256, and elections per second: our six protocols, OmniPaxos, TiKV's Raft. Ratios hold on other machines, times do not.
+//! Entries committed per second on 3 and 5 replicas in one thread, 16-byte entries, pipelined in
+//! batches of 1, 16 and 256, and elections per second: our six protocols, OmniPaxos, TiKV's Raft.
+//! Ratios hold on other machines, times do not.
 //!
 //! `cargo bench --manifest-path tests/peers/Cargo.toml`
 
@@ -76,7 +77,9 @@ fn electing<C: Cluster>(group: &mut Group, name: &str, replicas: usize) {
     });
 }
 
-/// Makes the allocator retain freed memory. Otherwise it returns each dropped cluster's logs to the operating system, and the next benchmark pays for the page faults. They cost as much as the entries themselves, and whether they occur depends on what was freed earlier.
+/// Makes the allocator retain freed memory. Otherwise it returns each dropped cluster's logs to the
+/// operating system, and the next benchmark pays for the page faults. They cost as much as the
+/// entries themselves, and whether they occur depends on what was freed earlier.
 fn warm_up() {
     let allocate = |bytes| black_box(Vec::<u8>::with_capacity(bytes));
     // Once a large block has been freed, glibc serves blocks of that size from its heap.
@@ -87,7 +90,8 @@ fn warm_up() {
     drop(free);
 }
 
-/// Runs all benchmarks. Compared implementations run back to back, so that background load affects them alike.
+/// Runs all benchmarks. Compared implementations run back to back, so that background load affects
+/// them alike.
 fn bench_all(c: &mut Criterion<CpuTime>) {
     warm_up();
     let mut group = c.benchmark_group("commit");

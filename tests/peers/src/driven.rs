@@ -69,7 +69,8 @@ impl Driven for primary_backup::PrimaryBackup<Command, ()> {
         }
     }
 
-    /// Expires the lease while the view service hears only from `replica`. That replica takes over alone, and the next view adds the others as backups.
+    /// Expires the lease while the view service hears only from `replica`. That replica takes over
+    /// alone, and the next view adds the others as backups.
     fn elect(cluster: &mut Ours<Self>, replica: usize) {
         use primary_backup::Timer::{Lease, Ping, Silent, Tick};
         let service = cluster.size() - 1;

@@ -1,6 +1,8 @@
-//! Clusters of Switchyard's consensus protocols and of third-party ones behind one trait, for differential tests and benchmarks.
+//! Clusters of Switchyard's consensus protocols and of third-party ones behind one trait, for
+//! differential tests and benchmarks.
 //!
-//! A cluster is driven manually: nothing happens between calls, [`Cluster::hop`] delivers messages, and there is no clock.
+//! A cluster is driven manually: nothing happens between calls, [`Cluster::hop`] delivers messages,
+//! and there is no clock.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -24,23 +26,27 @@ pub fn command(number: u64) -> Command {
 
 /// Replicas in one thread with messages between them.
 pub trait Cluster {
-    /// Creates a cluster of `replicas` replicas, led by the first and configured for batches of size `batch`.
+    /// Creates a cluster of `replicas` replicas, led by the first and configured for batches of
+    /// size `batch`.
     fn new(replicas: usize, batch: u64) -> Self;
 
     /// Proposes the commands `numbers` to the leader as one batch.
     fn propose(&mut self, numbers: std::ops::Range<u64>);
 
-    /// Delivers all messages in flight; replies wait for the next hop. Returns whether there were any.
+    /// Delivers all messages in flight; replies wait for the next hop. Returns whether there were
+    /// any.
     fn hop(&mut self) -> bool;
 
-    /// Returns the number of entries that the leader has committed, which can include entries added by elections.
+    /// Returns the number of entries that the leader has committed, which can include entries added
+    /// by elections.
     fn committed(&self) -> u64;
 
     /// Makes `replica` campaign and delivers everything until it leads.
     fn elect(&mut self, replica: usize);
 }
 
-/// Commits `entries` commands with pipelining: a batch is proposed after every hop, even if earlier ones are still in flight.
+/// Commits `entries` commands with pipelining: a batch is proposed after every hop, even if earlier
+/// ones are still in flight.
 pub fn commit<C: Cluster>(cluster: &mut C, entries: u64, batch: u64) {
     let before = cluster.committed();
     for first in (0..entries).step_by(batch as usize) {

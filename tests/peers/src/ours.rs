@@ -20,13 +20,15 @@ pub struct Ours<P: Protocol> {
 /// The effects that handlers have emitted, in order.
 struct Effects<P: Protocol> {
     outbox: Outbox<P>,
-    /// One entry per handler call: the end offset of its effects in `outbox`, and the replica that emitted them.
+    /// One entry per handler call: the end offset of its effects in `outbox`, and the replica that
+    /// emitted them.
     senders: Vec<(usize, ReplicaId)>,
 }
 
 impl<P: Protocol> Effects<P> {
     fn new() -> Self {
-        // Record only messages. The compared libraries do not write to disk, set timers or deliver committed entries either.
+        // Record only messages. The compared libraries do not write to disk, set timers or deliver
+        // committed entries either.
         Self { outbox: Outbox::of_messages(), senders: Vec::new() }
     }
 

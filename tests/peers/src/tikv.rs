@@ -39,7 +39,8 @@ impl Tikv {
         }
     }
 
-    /// Processes the `Ready` state of `replica`: persists entries, sends messages and applies commits.
+    /// Processes the `Ready` state of `replica`: persists entries, sends messages and applies
+    /// commits.
     fn on_ready(&mut self, replica: usize) {
         let node = &mut self.replicas[replica];
         while node.has_ready() {

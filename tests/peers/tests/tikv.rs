@@ -1,6 +1,9 @@
-//! Differential test of Switchyard's Raft against TiKV's: the same campaigns, proposals, partitions and crashes must lead to the same terms, leaders, logs and committed entries.
+//! Differential test of Switchyard's Raft against TiKV's: the same campaigns, proposals, partitions
+//! and crashes must lead to the same terms, leaders, logs and committed entries.
 //!
-//! Pre-vote is enabled in both or in neither. Check-quorum is off, because it needs a clock. Faults are only injected with pre-vote: without it, TiKV's replicas ignore messages from earlier terms, whereas the paper and Switchyard reject them and reply with the current term.
+//! Pre-vote is enabled in both or in neither. Check-quorum is off, because it needs a clock. Faults
+//! are only injected with pre-vote: without it, TiKV's replicas ignore messages from earlier terms,
+//! whereas the paper and Switchyard reject them and reply with the current term.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -34,7 +37,8 @@ struct ReplicaState {
     is_leader: bool,
     /// The term and command of each entry. The command is 0 for an entry that has none.
     log: Vec<(u64, u32)>,
-    /// The commit index, for leaders only: TiKV's replicas persist it, whereas Switchyard's relearn it after a restart.
+    /// The commit index, for leaders only: TiKV's replicas persist it, whereas Switchyard's relearn
+    /// it after a restart.
     commit: Option<u64>,
 }
 

@@ -1,4 +1,5 @@
-//! Runs any number of seeds under random faults, with a progress bar: `cargo xtask soak --seeds 100000`.
+//! Runs any number of seeds under random faults, with a progress bar:
+//! `cargo xtask soak --seeds 100000`.
 
 use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
@@ -15,7 +16,8 @@ soak storm SEED [PROTOCOL]         its storm
 soak liveness SEED [PROTOCOL]      its scenario with drawn parameters, without the faults that a failure does not need
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
-/// A soak suite that picks its protocol at random: its name, a function that runs seeds, and a function that returns a seed's scenario.
+/// A soak suite that picks its protocol at random: its name, a function that runs seeds, and a
+/// function that returns a seed's scenario.
 type Suite = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
 
 const SUITES: [Mixed; 3] = [

@@ -1,6 +1,8 @@
-//! Soak tests of "laws": relations between metrics that must hold for any random combination of features.
+//! Soak tests of "laws": relations between metrics that must hold for any random combination of
+//! features.
 //!
-//! `conservation` checks a run's metrics against its events and its scenario. `equivalence` compares equivalent scenarios. `tiers` has laws of both kinds for services that call each other.
+//! `conservation` checks a run's metrics against its events and its scenario. `equivalence`
+//! compares equivalent scenarios. `tiers` has laws of both kinds for services that call each other.
 
 mod conservation;
 mod draw;
@@ -16,7 +18,8 @@ use switchyard::scenario::Scenario;
 /// The suite's name on the `soak` command line.
 pub const NAME: &str = "laws";
 
-/// The result of checking a law: whether it applied to the scenario, or a description of the violation.
+/// The result of checking a law: whether it applied to the scenario, or a description of the
+/// violation.
 type Verdict = Result<bool, String>;
 
 /// A law with its name.

@@ -1,9 +1,11 @@
 //! A search for runs in which a control plane is safe but does not get its work done.
 //!
-//! One seed draws a whole system (`system`) and its faults (`faults`). A run without faults has to keep its leader. A run with
-//! faults has to recover while its load continues, even if a minority of the control nodes stays faulty (`checks`).
+//! One seed draws a whole system (`system`) and its faults (`faults`). A run without faults has to
+//! keep its leader. A run with faults has to recover while its load continues, even if a minority
+//! of the control nodes stays faulty (`checks`).
 //!
-//! The checks only read the world, so `switchyard run` on the scenario of a seed shows the same run.
+//! The checks only read the world, so `switchyard run` on the scenario of a seed shows the same
+//! run.
 
 mod checks;
 mod faults;

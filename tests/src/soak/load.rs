@@ -1,5 +1,5 @@
-//! The scheduler under load and twenty seconds of random faults. A seed decides the size, the parameters, the network and the
-//! faults.
+//! The scheduler under load and twenty seconds of random faults. A seed decides the size, the
+//! parameters, the network and the faults.
 
 use super::{TASKS, Trial};
 use switchyard::consensus::ControlPolicy;
@@ -31,7 +31,8 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         "{partition: 0.7, cut: 0.5, timeout: 0.3, isolate: 0.2}",
         "{pause: 0.8, crash: 0.2, worker_crash: 0.2, slow: 0.5}",
     ]);
-    // A removed server gets no heartbeats and keeps deposing leaders with its campaigns. Progress is only guaranteed if servers with a live leader ignore it (Raft, section 6).
+    // A removed server gets no heartbeats and keeps deposing leaders with its campaigns. Progress
+    // is only guaranteed if servers with a live leader ignore it (Raft, section 6).
     let stickiness = if rates.contains("membership") { "true" } else { stickiness };
     // Elections only terminate if messages are much faster than timeouts (Raft, section 5.6).
     let slow = latency.contains("60ms") || loss == "0.2";
@@ -67,7 +68,8 @@ faults: {{random: {rates}, until: 20s}}
     limit_crashes(Scenario::parse(&text).expect("the scenario reads"))
 }
 
-/// Limits crashes to a minority if the log is only in memory, since it would not survive more. The other nodes are paused instead.
+/// Limits crashes to a minority if the log is only in memory, since it would not survive more. The
+/// other nodes are paused instead.
 fn limit_crashes(mut scenario: Scenario) -> Scenario {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else {

@@ -1,4 +1,5 @@
-//! Soak tests of random feature combinations under temporary faults. After the faults, every task must end, unless the scenario has a known reason to get stuck (an exemption).
+//! Soak tests of random feature combinations under temporary faults. After the faults, every task
+//! must end, unless the scenario has a known reason to get stuck (an exemption).
 
 use super::{Report, Trial, any_policy, one_of, report, world};
 use std::fmt::Write as _;
@@ -17,7 +18,8 @@ pub const NAME: &str = "progress";
 
 /// The time in seconds at which the random arrivals end.
 const ARRIVALS: u64 = 12;
-/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late binding completes 8 per second on a slow network.
+/// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late
+/// binding completes 8 per second on a slow network.
 const DRAIN: u64 = 1_500;
 /// The step limit. Exceeding it indicates a flood of messages.
 const STEPS_MAX: u64 = 30_000_000;
@@ -29,7 +31,8 @@ const DETECTORS: &str =
 const FAULT_RATES: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
     |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
 
-/// The coverage goals: every feature must be enabled for some seed, and every exemption must be needed for one.
+/// The coverage goals: every feature must be enabled for some seed, and every exemption must be
+/// needed for one.
 const COVERAGE_GOALS: [&str; 12] = [
     "containers",
     "an autoscaler",
@@ -52,7 +55,8 @@ const LOG_LOST: &str =
 struct ScenarioBuilder {
     rng: Rng,
     is_late_binding: bool,
-    /// The YAML lines under `workload`. `script` and `policies` are analogous, and `sections` holds complete top-level sections.
+    /// The YAML lines under `workload`. `script` and `policies` are analogous, and `sections` holds
+    /// complete top-level sections.
     workload: String,
     script: String,
     policies: String,
@@ -167,7 +171,8 @@ impl ScenarioBuilder {
         }
     }
 
-    /// Adds containers that fill whole workers for a while, but finally leave enough capacity for every task.
+    /// Adds containers that fill whole workers for a while, but finally leave enough capacity for
+    /// every task.
     fn containers(&mut self) {
         // A read goes only to the holders of its shard, so the last container must not fill one.
         let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
@@ -321,7 +326,8 @@ impl ScenarioBuilder {
         );
         match Scenario::parse(&text) {
             Ok(scenario) => (scenario, builder),
-            // Retry with another seed: some placement rules are incompatible with some queues, and some sources with clients.
+            // Retry with another seed: some placement rules are incompatible with some queues, and
+            // some sources with clients.
             Err(_) if seed < 1 << 40 => Self::from_seed(seed + (1 << 32)),
             Err(error) => panic!("{error}\n{text}"),
         }

@@ -1,6 +1,8 @@
-//! Clients, guards, admission, a detector, every healing rule, alarms and spares at once, under eight seconds of random faults.
+//! Clients, guards, admission, a detector, every healing rule, alarms and spares at once, under
+//! eight seconds of random faults.
 //!
-//! Afterwards every task has to end, and only once. Every request has to be answered or given up by its deadline.
+//! Afterwards every task has to end, and only once. Every request has to be answered or given up by
+//! its deadline.
 
 use super::{Report, Trial, each_seed, world};
 use std::collections::{BTreeMap, BTreeSet};
@@ -109,7 +111,8 @@ script:
     Scenario::parse(&text).expect("the scenario reads")
 }
 
-/// An event sink that independently tracks open tasks and requests, and records the first inconsistency.
+/// An event sink that independently tracks open tasks and requests, and records the first
+/// inconsistency.
 #[derive(Default)]
 struct Auditor {
     tasks: BTreeSet<TaskId>,

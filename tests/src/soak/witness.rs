@@ -1,4 +1,5 @@
-//! Coverage goals of the soak: hard cases of the scheduler, and every reason that a protocol can give.
+//! Coverage goals of the soak: hard cases of the scheduler, and every reason that a protocol can
+//! give.
 
 use switchyard::consensus::raft::{self, FollowReason, VoteRule, Why};
 use switchyard::consensus::{Reason as _, profile};

@@ -1,11 +1,13 @@
 //! The fields of the schema, each with values of its type.
 //!
-//! A type that several fields share, such as a distribution, is expanded into its own fields where it first occurs. Elsewhere it counts as one field.
+//! A type that several fields share, such as a distribution, is expanded into its own fields where
+//! it first occurs. Elsewhere it counts as one field.
 
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Shared types that are expanded at every use, because their fields mean something different each time.
+/// Shared types that are expanded at every use, because their fields mean something different each
+/// time.
 const ALWAYS_EXPANDED: [&str; 4] = ["Amounts", "Health", "Pace", "PacePolicy"];
 const SECONDS: [f64; 7] = [0.7, 0.05, 0.12, 3.0, 0.0, 0.004, 40.0];
 const REALS: [f64; 6] = [0.4, 2.0, 0.9, 0.02, 30.0, 0.0];
@@ -13,7 +15,8 @@ const INTEGERS: [i64; 6] = [2, 1, 5, 0, 50, 1_000];
 
 #[derive(Clone, Debug, Default)]
 pub struct Field {
-    /// The dotted path, in the syntax of the `--set` option. The first item of a list represents all items.
+    /// The dotted path, in the syntax of the `--set` option. The first item of a list represents
+    /// all items.
     pub path: String,
     /// The depths of the keys that exclude their siblings, such as a policy's.
     pub choices: Vec<usize>,
@@ -36,7 +39,8 @@ impl Field {
         self.is_within(path) || is_within(path, &self.path)
     }
 
-    /// Returns the number of keys in the path. A final key that excludes its siblings is not counted, because setting it replaces its parent's value.
+    /// Returns the number of keys in the path. A final key that excludes its siblings is not
+    /// counted, because setting it replaces its parent's value.
     pub fn depth(&self) -> usize {
         let depth = self.keys().count();
         if self.choices.contains(&(depth - 1)) { depth - 1 } else { depth }
@@ -67,7 +71,8 @@ fn is_within(inner: &str, outer: &str) -> bool {
 struct Walk<'a> {
     root: &'a Value,
     expanded: BTreeSet<&'a str>,
-    /// The fields still to visit. The walk is breadth-first, so that a type is expanded at its shortest path.
+    /// The fields still to visit. The walk is breadth-first, so that a type is expanded at its
+    /// shortest path.
     queue: VecDeque<(Field, &'a Value)>,
 }
 
@@ -107,7 +112,8 @@ impl<'a> Walk<'a> {
         }
         for (keyword, is_choice) in [("anyOf", false), ("oneOf", true)] {
             for alternative in schema[keyword].as_array().into_iter().flatten() {
-                // A policy's bare name is already covered by its form with parameters. A stack of policies is tested with a single policy.
+                // A policy's bare name is already covered by its form with parameters. A stack of
+                // policies is tested with a single policy.
                 let is_bare_key = is_choice && alternative["enum"].is_array() && has_parts(schema);
                 let is_stack = alternative["items"]["$ref"]
                     .as_str()

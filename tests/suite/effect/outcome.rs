@@ -1,6 +1,7 @@
 //! A hash of a run's behaviour that is independent of how the run was configured.
 //!
-//! The trace fingerprint is unsuitable, because events repeat settings, such as the policy that an input sets, even if nothing uses them.
+//! The trace fingerprint is unsuitable, because events repeat settings, such as the policy that an
+//! input sets, even if nothing uses them.
 
 use serde_json::{Value, json};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -26,7 +27,8 @@ impl Sink for Behaviour {
     }
 }
 
-/// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the nodes of its containers.
+/// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the
+/// nodes of its containers.
 pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut behaviour = Behaviour::default();
@@ -51,7 +53,8 @@ pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     Ok(behaviour.0.finish())
 }
 
-/// Hashes the numbers in `value`. Names and zeros are skipped, so that the mere presence of a metrics section does not count as an effect.
+/// Hashes the numbers in `value`. Names and zeros are skipped, so that the mere presence of a
+/// metrics section does not count as an effect.
 fn hash_numbers(value: &Value, hasher: &mut DefaultHasher) {
     match value {
         Value::Array(items) => items.iter().for_each(|item| hash_numbers(item, hasher)),

@@ -83,7 +83,9 @@ impl Catalog {
         matching
     }
 
-    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`, and otherwise that of its most specific situation. A section such as `batch` is a context itself.
+    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`,
+    /// and otherwise that of its most specific situation. A section such as `batch` is a context
+    /// itself.
     pub fn contexts(&self, field: &Field) -> Vec<&str> {
         if self.everywhere.iter().any(|path| field.is_within(path)) {
             return self.contexts.keys().map(String::as_str).collect();
@@ -96,7 +98,8 @@ impl Catalog {
         ]
     }
 
-    /// Returns the scenario of `context` with each situation for `field` applied, and finally with none.
+    /// Returns the scenario of `context` with each situation for `field` applied, and finally with
+    /// none.
     pub fn scenarios(&self, context: &str, field: &Field) -> impl Iterator<Item = Value> {
         let mut situations = self.situations(field);
         situations.retain(|situation| {
@@ -117,7 +120,8 @@ impl Catalog {
     }
 }
 
-/// Sets `field` to `value`, or only creates the maps that lead to it if `value` is `None`. Returns `false` if a list on the path lacks the indexed item.
+/// Sets `field` to `value`, or only creates the maps that lead to it if `value` is `None`. Returns
+/// `false` if a list on the path lacks the indexed item.
 pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
     let keys = field.keys().collect::<Vec<_>>();
     let mut current = scenario;

@@ -1,4 +1,5 @@
-//! Tests that untrusted text never becomes markup: figures are parsed as XML, and no source file of the page uses an API that turns a string into HTML.
+//! Tests that untrusted text never becomes markup: figures are parsed as XML, and no source file of
+//! the page uses an API that turns a string into HTML.
 
 use proptest::prelude::*;
 use roxmltree::Document;
@@ -15,7 +16,8 @@ use switchyard_picture::text::Lang;
 const ELEMENTS: [&str; 11] =
     ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
 
-/// Draws every kind of figure for a scenario whose texts are replaced by `texts`. Returns an error if that scenario is invalid.
+/// Draws every kind of figure for a scenario whose texts are replaced by `texts`. Returns an error
+/// if that scenario is invalid.
 pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
     let mut scenario = Scenario::parse(
         "version: 1\nuntil: 2s\ncontrol: raft\nnodes: [{count: 2}, {name: w}]\nworkload: [{arrivals: {poisson: {rate: 40}}, service: {fixed: 50ms}, limit: 40}]\n",

@@ -83,7 +83,8 @@ fn unexpected_value() -> impl Strategy<Value = Value> {
     prop_oneof![2 => select(edge_cases.to_vec()), 1 => hostile().prop_map(Value::String)]
 }
 
-/// Generates one of the `valid` JSON documents with one to three values replaced, removed or duplicated.
+/// Generates one of the `valid` JSON documents with one to three values replaced, removed or
+/// duplicated.
 pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
     (select(valid), vec((0..4_u8, any::<Index>(), unexpected_value()), 1..4)).prop_map(
         |(mut content, changes)| {
@@ -104,7 +105,8 @@ fn count(value: &Value) -> usize {
     }
 }
 
-/// Mutates the nested value at pre-order index `position`, which counts down and becomes `usize::MAX` once it is reached. Returns whether the caller must remove `value` from its parent.
+/// Mutates the nested value at pre-order index `position`, which counts down and becomes
+/// `usize::MAX` once it is reached. Returns whether the caller must remove `value` from its parent.
 fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value) -> bool {
     if *position == 0 {
         *position = usize::MAX;

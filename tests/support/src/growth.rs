@@ -1,6 +1,11 @@
-//! Measures how the cost of a policy's decision scales with 1,000 and 10,000 waiting tasks, and 100,000 under `--all`. The cost is Valgrind's instruction count, because wall time would depend on the machine and its load.
+//! Measures how the cost of a policy's decision scales with 1,000 and 10,000 waiting tasks, and
+//! 100,000 under `--all`. The cost is Valgrind's instruction count, because wall time would depend
+//! on the machine and its load.
 //!
-//! Each policy family has a module `growth` with two tests. `decides` calls [`counted`] for each policy at each of the [`sizes`]; the other calls [`assert_cost_scales`], which runs `decides` under Valgrind. `cargo test -p switchyard-policies growth -- --nocapture` prints a row for every policy.
+//! Each policy family has a module `growth` with two tests. `decides` calls [`counted`] for each
+//! policy at each of the [`sizes`]; the other calls [`assert_cost_scales`], which runs `decides`
+//! under Valgrind. `cargo test -p switchyard-policies growth -- --nocapture` prints a row for every
+//! policy.
 
 use std::process::Command;
 
@@ -9,14 +14,16 @@ const COUNTING: &str = "SWITCHYARD_GROWTH";
 
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 
-/// The largest allowed cost ratio for a queue ten times as long. A tree search takes a third more steps, and a linear scan ten times as many.
+/// The largest allowed cost ratio for a queue ten times as long. A tree search takes a third more
+/// steps, and a linear scan ten times as many.
 const MAX_GROWTH_FACTOR: f64 = 2.5;
 
 /// A policy whose decisions are counted.
 pub struct Row {
     /// The policy, in the syntax of a scenario file.
     pub policy: String,
-    /// Number of waiting tasks that the policy examines by definition. Up to this queue length, its cost may grow linearly.
+    /// Number of waiting tasks that the policy examines by definition. Up to this queue length, its
+    /// cost may grow linearly.
     pub window: u32,
 }
 
@@ -37,7 +44,8 @@ pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
     std::hint::black_box(());
 }
 
-/// Runs the `decides` test of the caller's module under Valgrind, and asserts that no policy's cost grows too fast. That test must measure the `rows` in order, with `iterations` decisions each.
+/// Runs the `decides` test of the caller's module under Valgrind, and asserts that no policy's cost
+/// grows too fast. That test must measure the `rows` in order, with `iterations` decisions each.
 pub fn assert_cost_scales(family: &str, rows: &[Row], iterations: u64) {
     if !crate::scope::has_program("valgrind") {
         return;

@@ -1,4 +1,5 @@
-//! Communication between tests and `cargo xtask test`: whether `--all` was given, and which required programs are missing.
+//! Communication between tests and `cargo xtask test`: whether `--all` was given, and which
+//! required programs are missing.
 
 use std::{io::Write as _, process::Command, thread};
 
@@ -28,7 +29,8 @@ pub fn missing(program: &str) {
         "{SKIPPED}{}: {program} is missing\n",
         thread::current().name().unwrap_or("a test")
     );
-    // `eprintln!` is captured and only shown for failing tests. A single write prevents interleaving.
+    // `eprintln!` is captured and only shown for failing tests. A single write prevents
+    // interleaving.
     std::io::stderr().write_all(line.as_bytes()).expect("standard error takes a line");
 }
 

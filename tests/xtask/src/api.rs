@@ -1,6 +1,9 @@
-//! `cargo xtask api`: generates a program that uses all of the released Rust API, and so stops compiling after a breaking change.
+//! `cargo xtask api`: generates a program that uses all of the released Rust API, and so stops
+//! compiling after a breaking change.
 //!
-//! The program imports every path, calls every function and method, implements every trait, destructures every exhaustive struct and matches every exhaustive enum. `cargo-semver-checks` cannot do this here: it does not follow re-exports between crates.
+//! The program imports every path, calls every function and method, implements every trait,
+//! destructures every exhaustive struct and matches every exhaustive enum. `cargo-semver-checks`
+//! cannot do this here: it does not follow re-exports between crates.
 
 mod calls;
 mod docs;

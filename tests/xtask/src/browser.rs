@@ -1,5 +1,6 @@
-//! The test browser, for the wasm and end-to-end tests: Chrome or Chromium with its driver, found or, as root on Debian and
-//! Ubuntu, installed. Its options are in `tests/webdriver.json`, which the wasm test runner reads by itself.
+//! The test browser, for the wasm and end-to-end tests: Chrome or Chromium with its driver, found
+//! or, as root on Debian and Ubuntu, installed. Its options are in `tests/webdriver.json`, which
+//! the wasm test runner reads by itself.
 
 use std::{
     fs,
@@ -32,7 +33,8 @@ pub struct Browser {
 }
 
 impl Browser {
-    /// Finds an installed browser and driver, through the variables `CHROME` and `CHROMEDRIVER` first, then PATH.
+    /// Finds an installed browser and driver, through the variables `CHROME` and `CHROMEDRIVER`
+    /// first, then PATH.
     pub fn find() -> Option<Self> {
         let from_env = |variable| std::env::var_os(variable).map(PathBuf::from);
         let from_path = || BROWSERS.iter().find_map(|name| on_path(name));
@@ -144,7 +146,8 @@ fn install() -> Result<()> {
     let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else {
         bail!(install_instructions())
     };
-    // Install only as root, as in a container. On a personal machine, the user decides what is installed.
+    // Install only as root, as in a container. On a personal machine, the user decides what is
+    // installed.
     ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), install_instructions());
     let apt = |arguments: &[&str]| {
         run(Command::new("apt-get")
@@ -158,7 +161,8 @@ fn install() -> Result<()> {
     })
 }
 
-/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`, or `None` if the system does not use apt.
+/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`,
+/// or `None` if the system does not use apt.
 fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
     let value =
         |key: &str| os_release.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));

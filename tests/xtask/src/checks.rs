@@ -1,4 +1,6 @@
-//! The step runner shared by `cargo xtask lint` and `cargo xtask test`. A failed step does not stop the others, so one run reports all failures, and no test is run a second time. The run ends with a [`Report`].
+//! The step runner shared by `cargo xtask lint` and `cargo xtask test`. A failed step does not stop
+//! the others, so one run reports all failures, and no test is run a second time. The run ends with
+//! a [`Report`].
 
 use std::{
     fs,
@@ -35,7 +37,8 @@ impl<'a> Checks<'a> {
         this.report.is_green()
     }
 
-    /// Returns the manifests of the packages that compare this project with other implementations. Each is in a folder `peers`, outside the workspace.
+    /// Returns the manifests of the packages that compare this project with other implementations.
+    /// Each is in a folder `peers`, outside the workspace.
     pub fn peers(&self) -> Result<Vec<String>> {
         let mut folders = vec![PathBuf::from("tests")];
         for entry in fs::read_dir(self.root.join("core")).context("cannot list core")? {
@@ -82,7 +85,8 @@ impl<'a> Checks<'a> {
         }
     }
 
-    /// Reports that a check needs a missing `program`: as a failure with `--all`, and otherwise as skipped.
+    /// Reports that a check needs a missing `program`: as a failure with `--all`, and otherwise as
+    /// skipped.
     pub fn missing(&mut self, description: &str, program: &str) {
         if self.is_all {
             self.step::<()>(description, || bail!("{program} is missing"));
@@ -91,7 +95,8 @@ impl<'a> Checks<'a> {
         }
     }
 
-    /// Runs `work` as a step and returns its result. On failure, records the error and returns `None`.
+    /// Runs `work` as a step and returns its result. On failure, records the error and returns
+    /// `None`.
     pub fn step<T>(&mut self, description: &str, work: impl FnOnce() -> Result<T>) -> Option<T> {
         step(description, work).inspect_err(|error| self.report.fail(description, error)).ok()
     }
@@ -101,7 +106,8 @@ impl<'a> Checks<'a> {
 mod tests {
     use super::*;
 
-    /// Runs a shell `script` that imitates a test runner. Returns whether it passed and the last `lines` lines of the report.
+    /// Runs a shell `script` that imitates a test runner. Returns whether it passed and the last
+    /// `lines` lines of the report.
     fn report_tail(script: &str, lines: usize) -> (bool, Vec<String>) {
         let mut checks = Checks { root: Path::new("."), is_all: false, report: Report::begin() };
         let mut command = Command::new("sh");

@@ -1,7 +1,8 @@
 //! `cargo xtask dist`: the files of a release, with their checksums. It publishes nothing.
 //!
-//! Each format is written by its own tool: cargo, npm, maturin, and for the archives Python, which maturin needs anyway. The
-//! command line is compiled once, by maturin, so the archive and the wheel have the same program.
+//! Each format is written by its own tool: cargo, npm, maturin, and for the archives Python, which
+//! maturin needs anyway. The command line is compiled once, by maturin, so the archive and the
+//! wheel have the same program.
 
 use std::{
     fs,
@@ -119,7 +120,8 @@ pub fn dist(root: &Path, options: &Options) -> Result<()> {
 }
 
 impl Release<'_> {
-    /// Packages the published crates. They depend on each other, so one cargo call packages them all.
+    /// Packages the published crates. They depend on each other, so one cargo call packages them
+    /// all.
     fn crates(&self) -> Result<()> {
         let has_links = self.root.join("core/LICENSE-MIT").is_symlink();
         ensure!(has_links, "the crates need a checkout with symbolic links: see --only");
@@ -178,7 +180,8 @@ impl Release<'_> {
             .args(["build", "--locked", "--target", target, "--out"])
             .arg(&self.out);
         command.args((self.profile == Profile::Release).then_some("--release"));
-        // Link the C library statically, so that the program does not depend on its version. macOS does not allow that.
+        // Link the C library statically, so that the program does not depend on its version. macOS
+        // does not allow that.
         let linking = (!target.contains("apple")).then_some("-Ctarget-feature=+crt-static");
         command.env("CARGO_ENCODED_RUSTFLAGS", programs::published_flags(self.root, linking)?);
         run(command.env("CARGO_PROFILE_RELEASE_STRIP", "symbols"))

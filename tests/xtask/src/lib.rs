@@ -1,5 +1,6 @@
-//! The implementation of `cargo xtask`, with its modules in the order in which a fresh machine needs them. It calls cargo and the
-//! programs that write the site, `web/bundle` and `web/site`. The end-to-end tests use the same server and the same browser.
+//! The implementation of `cargo xtask`, with its modules in the order in which a fresh machine
+//! needs them. It calls cargo and the programs that write the site, `web/bundle` and `web/site`.
+//! The end-to-end tests use the same server and the same browser.
 
 pub mod step;
 pub mod files;

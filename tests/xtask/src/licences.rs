@@ -1,4 +1,5 @@
-//! Generates the licence notices of a program's linked crates: each crate with its licence's name and its authors, then each distinct licence file of those crates once.
+//! Generates the licence notices of a program's linked crates: each crate with its licence's name
+//! and its authors, then each distinct licence file of those crates once.
 //!
 //! `cargo about` is not used because it takes minutes to compile on each platform of a release.
 
@@ -28,10 +29,12 @@ const GLIBC: &str =
 at https://www.gnu.org/software/libc/. To link with another version of it, build Switchyard from its source.
 ";
 
-/// Writes the project's licences into `folder`, and those of the crates that are linked into the packages of `selection`.
+/// Writes the project's licences into `folder`, and those of the crates that are linked into the
+/// packages of `selection`.
 ///
 /// # Errors
-/// Returns an error if cargo cannot list the crates, a crate names no licence, or a file cannot be written.
+/// Returns an error if cargo cannot list the crates, a crate names no licence, or a file cannot be
+/// written.
 pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Result<()> {
     for name in PROJECT_LICENCES {
         fs::copy(root.join(name), folder.join(name))
@@ -116,7 +119,8 @@ fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     Ok(text)
 }
 
-/// Returns the licence files at any depth below `folder`, since vendored code such as a C library has its licence in its own folder.
+/// Returns the licence files at any depth below `folder`, since vendored code such as a C library
+/// has its licence in its own folder.
 fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let is_licence = |file: &PathBuf| {
         let mut names = file

@@ -13,7 +13,8 @@ use crate::{
 };
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
-/// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
+/// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of
+/// its tests.
 const PYTHON: [&str; 4] = [
     "core/benches/real",
     "static/manual/nodes/python",
@@ -27,7 +28,8 @@ const PROJECTS: [(&str, &str); 3] = [
     ("static/manual/nodes/javascript", "the types of the nodes in JavaScript"),
 ];
 
-/// Lints the crate `name`, or everything. Returns whether all checks passed. `all` adds the whole core in wasm, and the `peers` packages that compare it with other implementations.
+/// Lints the crate `name`, or everything. Returns whether all checks passed. `all` adds the whole
+/// core in wasm, and the `peers` packages that compare it with other implementations.
 pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
         let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
@@ -41,7 +43,8 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         javascript(checks);
         python(checks);
         rust(checks, "the workspace", &["--all"], &["--workspace"]);
-        // `--all-targets` omits a test target that only runs when it is named, and overrides `--test`, so lint it separately.
+        // `--all-targets` omits a test target that only runs when it is named, and overrides
+        // `--test`, so lint it separately.
         let lints = checks.cargo(&[&["clippy", "--workspace", "--test", "e2e"], &DENY_WARNINGS]);
         checks.check("clippy, end-to-end tests", lints);
         wasm(checks)?;
@@ -63,7 +66,8 @@ fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_a
     );
 }
 
-/// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with `--all`. The others differ between the two targets only in a few lines.
+/// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with
+/// `--all`. The others differ between the two targets only in a few lines.
 fn wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
     let programs = if checks.is_all {

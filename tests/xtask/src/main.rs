@@ -1,4 +1,5 @@
-//! `cargo xtask`: serve the playground, build the site, lint, and run the tests. Each command first installs what is missing.
+//! `cargo xtask`: serve the playground, build the site, lint, and run the tests. Each command first
+//! installs what is missing.
 
 use std::{
     path::{Path, PathBuf},
@@ -56,12 +57,14 @@ enum Task {
         #[arg(long)]
         debug: bool,
     },
-    /// Leave the files of a release in target/dist/: archives, a wheel, the npm package and the crates
+    /// Leave the files of a release in target/dist/: archives, a wheel, the npm package and the
+    /// crates
     Dist(dist::Options),
     /// The hook in Trunk.toml: add the interpreter of scripts to what trunk has built
     #[command(hide = true)]
     Interpreter,
-    /// Time the simulation beside a bare loop, and exact placement: natively, then in the browser; and the built page
+    /// Time the simulation beside a bare loop, and exact placement: natively, then in the browser;
+    /// and the built page
     Bench {
         /// Only this part of it
         #[arg(long)]
@@ -75,8 +78,8 @@ enum Task {
         /// The first of them
         #[arg(long, default_value_t = 0)]
         first: u64,
-        /// Only this protocol; or `resilience`, for clients, detectors and healing under all of them; or `progress`, for features
-        /// drawn together; or `laws`, for their numbers
+        /// Only this protocol; or `resilience`, for clients, detectors and healing under all of
+        /// them; or `progress`, for features drawn together; or `laws`, for their numbers
         #[arg(long)]
         protocol: Option<String>,
         /// Break each rule in turn, and name the first seed that shows the harm
@@ -180,12 +183,14 @@ fn run_task(task: Task) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Returns the exit code without printing anything: failures are already reported, and the totals must be the last line.
+/// Returns the exit code without printing anything: failures are already reported, and the totals
+/// must be the last line.
 fn exit_code(is_green: bool) -> ExitCode {
     if is_green { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Runs the benchmarks. Those that are compared run in one invocation, so that their ratio is meaningful.
+/// Runs the benchmarks. Those that are compared run in one invocation, so that their ratio is
+/// meaningful.
 fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     let wanted = |part: Part| only.is_none_or(|only| only == part);
     let benches = ["events", "exact", "hour"].iter().flat_map(|name| ["--bench", name]);

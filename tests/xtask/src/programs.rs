@@ -1,6 +1,9 @@
-//! The calls of cargo that compile the site: its programs to wasm, and natively the tools that write it.
+//! The calls of cargo that compile the site: its programs to wasm, and natively the tools that
+//! write it.
 //!
-//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a call names. So all calls for one platform name the same packages, and select what to build with `--bin` or `--lib`.
+//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a
+//! call names. So all calls for one platform name the same packages, and select what to build with
+//! `--bin` or `--lib`.
 
 use std::{
     fs,
@@ -92,7 +95,8 @@ impl Program {
     }
 }
 
-/// File name suffix of the interpreter of scripted policies. The prefix is that of the program that loads it.
+/// File name suffix of the interpreter of scripted policies. The prefix is that of the program that
+/// loads it.
 pub const INTERPRETER_SUFFIX: &str = "_script.wasm";
 
 /// The profiles in `Cargo.toml`.
@@ -175,7 +179,8 @@ pub fn path_remappings(root: &Path) -> Result<Vec<(String, &'static str)>> {
         .collect())
 }
 
-/// Returns `CARGO_ENCODED_RUSTFLAGS` for a published build: the flags that are already set, those that remap local paths, and `extra`.
+/// Returns `CARGO_ENCODED_RUSTFLAGS` for a published build: the flags that are already set, those
+/// that remap local paths, and `extra`.
 pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
     let existing = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();

@@ -1,4 +1,5 @@
-//! The final report of a run of checks: the time of each step, the slowest tests, the skipped and failed checks, and the totals.
+//! The final report of a run of checks: the time of each step, the slowest tests, the skipped and
+//! failed checks, and the totals.
 
 use std::{
     cmp::Reverse,
@@ -22,7 +23,8 @@ const DEFERRED: &str = " ... ignored, with --all";
 pub struct Report {
     start: Instant,
     counts: Summary,
-    /// Number of tests that run only with `--all`. Invariant: the runner counts them as skipped, so `deferred <= counts.skipped` after its closing line.
+    /// Number of tests that run only with `--all`. Invariant: the runner counts them as skipped, so
+    /// `deferred <= counts.skipped` after its closing line.
     deferred: usize,
     times: Vec<(Duration, String)>,
     /// The skipped checks, each as `NAME: PROGRAM is missing`.
@@ -58,7 +60,8 @@ impl Report {
         self.skipped.insert(line);
     }
 
-    /// Recounts as skipped the tests that printed one or more skip messages and that their runner counted as passed.
+    /// Recounts as skipped the tests that printed one or more skip messages and that their runner
+    /// counted as passed.
     pub fn skip_passed(&mut self, lines: Vec<String>) {
         let tests = lines.iter().map(|line| title(line)).collect::<BTreeSet<_>>().len();
         self.counts.passed = self.counts.passed.saturating_sub(tests);
@@ -66,7 +69,8 @@ impl Report {
         self.skipped.extend(lines);
     }
 
-    /// Notes a step that failed without naming a test, such as one that does not compile: it counts as one failure.
+    /// Notes a step that failed without naming a test, such as one that does not compile: it counts
+    /// as one failure.
     pub fn fail(&mut self, description: &str, error: &anyhow::Error) {
         self.counts.failed += 1;
         self.name_failure(description, error);

@@ -1,4 +1,6 @@
-//! `cargo xtask serve`: serves the playground's page first, and the whole site once it is built. Until then the server shows a placeholder for missing pages, and `serve/coming.js` shows a notice on the playground.
+//! `cargo xtask serve`: serves the playground's page first, and the whole site once it is built.
+//! Until then the server shows a placeholder for missing pages, and `serve/coming.js` shows a
+//! notice on the playground.
 
 use std::{
     fs,
@@ -22,7 +24,8 @@ const SCRIPT: &str = include_str!("serve/coming.js");
 /// The interval at which the sources are checked for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Serves the site locally until the process is ended. With `watch`, each change of the sources rebuilds the playground, and the rest of the site is not built.
+/// Serves the site locally until the process is ended. With `watch`, each change of the sources
+/// rebuilds the playground, and the rest of the site is not built.
 ///
 /// # Errors
 /// Returns an error if the port is taken or the playground cannot be built.
@@ -124,7 +127,8 @@ struct BuildStatus {
 }
 
 impl BuildStatus {
-    /// Writes the status. `version` counts the builds of the playground, and `has_more_pages` is whether pages are still being built.
+    /// Writes the status. `version` counts the builds of the playground, and `has_more_pages` is
+    /// whether pages are still being built.
     fn write(&self, version: u32, has_more_pages: bool) -> Result<()> {
         Ok(fs::write(
             &self.file,

@@ -31,7 +31,8 @@ impl Server {
         Self::with_handler(folder, port, file_or_placeholder)
     }
 
-    /// Serves `folder` as a static host does, with the site's own service worker, which caches the site in the browser.
+    /// Serves `folder` as a static host does, with the site's own service worker, which caches the
+    /// site in the browser.
     ///
     /// # Errors
     /// Returns an error if the port is taken.
@@ -39,7 +40,8 @@ impl Server {
         Self::with_handler(folder, 0, site_file)?.behind_relay(port)
     }
 
-    /// Serves `folder` as Netlify and Cloudflare Pages do, which redirect to URLs without `index.html` and `.html`.
+    /// Serves `folder` as Netlify and Cloudflare Pages do, which redirect to URLs without
+    /// `index.html` and `.html`.
     ///
     /// # Errors
     /// Returns an error if the port is taken.

@@ -1,4 +1,5 @@
-//! Builds the static site in stages: the wasm programs, the books (lessons and manual), and the files that depend on both.
+//! Builds the static site in stages: the wasm programs, the books (lessons and manual), and the
+//! files that depend on both.
 
 use std::{
     fs,
@@ -22,10 +23,12 @@ pub fn dist(root: &Path) -> PathBuf {
     root.join("dist")
 }
 
-/// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build removes it.
+/// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and
+/// a build removes it.
 pub const SHOTS: &str = "shots";
 
-/// Returns the maximum gzipped size in bytes of the page at `path`, including its styles and blocking scripts.
+/// Returns the maximum gzipped size in bytes of the page at `path`, including its styles and
+/// blocking scripts.
 pub fn first_paint_budget(path: &str) -> usize {
     match path {
         _ if path.ends_with("print.html") => 420_000,
@@ -94,7 +97,8 @@ impl Site {
         self.bundle(&bundler, "site")
     }
 
-    /// Runs `native` while compiling `programs` to wasm, since each alone leaves a core idle at times.
+    /// Runs `native` while compiling `programs` to wasm, since each alone leaves a core idle at
+    /// times.
     fn while_compiling_wasm<T>(
         &self,
         programs: &[Program],
@@ -115,7 +119,8 @@ impl Site {
     }
 }
 
-/// Builds the whole site into `dist/`. It is assembled elsewhere first, so that a server of `dist/` always has a complete site.
+/// Builds the whole site into `dist/`. It is assembled elsewhere first, so that a server of `dist/`
+/// always has a complete site.
 ///
 /// # Errors
 /// Returns an error if a part of the site cannot be built.
@@ -128,7 +133,8 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
     Ok(fs::write(sources::stamp(root), source_hash)?)
 }
 
-/// Copies new and changed files, each atomically, so that a browser never gets a partial file. Pages are copied last, after the files that they refer to.
+/// Copies new and changed files, each atomically, so that a browser never gets a partial file.
+/// Pages are copied last, after the files that they refer to.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.

@@ -40,7 +40,8 @@ pub fn source_hash(root: &Path, paths: &[&str]) -> Result<String> {
     Ok(hash(&contents.iter().map(Vec::as_slice).collect::<Vec<_>>()))
 }
 
-/// Returns the source files at or below `path`, sorted. Symbolic links are skipped, since those of the crates lead into `static`.
+/// Returns the source files at or below `path`, sorted. Symbolic links are skipped, since those of
+/// the crates lead into `static`.
 fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path]);

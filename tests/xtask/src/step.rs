@@ -1,4 +1,5 @@
-//! Build steps: each prints its name and duration, its program's output passes through, and a failure names the command.
+//! Build steps: each prints its name and duration, its program's output passes through, and a
+//! failure names the command.
 
 use std::{
     ffi::OsStr,
@@ -23,7 +24,8 @@ pub struct StepTiming {
     pub took: Duration,
 }
 
-/// The timings of finished steps. The list is global because steps run on several threads and deep within a build.
+/// The timings of finished steps. The list is global because steps run on several threads and deep
+/// within a build.
 static TIMINGS: Mutex<Vec<StepTiming>> = Mutex::new(Vec::new());
 
 /// Returns the finished steps of this process, in the order in which they began.
@@ -33,7 +35,8 @@ pub fn timings() -> Vec<StepTiming> {
     timings
 }
 
-/// Prints `description`, runs `work`, and prints how long it took. Text after a colon, such as the expected duration, is printed only at the start.
+/// Prints `description`, runs `work`, and prints how long it took. Text after a colon, such as the
+/// expected duration, is printed only at the start.
 pub fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     println!("\n==> {description}");
     let start = Instant::now();
@@ -64,7 +67,8 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a program to its end, echoing each line of its standard output and error and passing it to `on_output` or `on_error`.
+/// Runs a program to its end, echoing each line of its standard output and error and passing it to
+/// `on_output` or `on_error`.
 pub fn run_watched(
     command: &mut Command,
     mut on_output: impl FnMut(&str),

@@ -1,6 +1,8 @@
 //! The time of each test, which libtest reports on nightly toolchains only.
 //!
-//! The times are inferred from when the results are printed. libtest starts tests in the order of their names, one for each thread, and the next whenever one ends: on `n` threads, test number `k ≥ n` starts with result number `k − n`.
+//! The times are inferred from when the results are printed. libtest starts tests in the order of
+//! their names, one for each thread, and the next whenever one ends: on `n` threads, test number
+//! `k ≥ n` starts with result number `k − n`.
 
 use std::{
     thread,
@@ -28,7 +30,8 @@ impl Stopwatch {
         Self { threads, start: Instant::now(), ends: Vec::new() }
     }
 
-    /// Processes a line that was printed at `now`. Returns the durations of a program's tests at its closing line, and nothing otherwise.
+    /// Processes a line that was printed at `now`. Returns the durations of a program's tests at
+    /// its closing line, and nothing otherwise.
     pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
         if line.starts_with("running ") {
             self.start = now;
@@ -45,7 +48,8 @@ impl Stopwatch {
 
     fn times(&self) -> Vec<(Duration, String)> {
         let mut started: Vec<_> = self.ends.iter().collect();
-        // On one thread tests end in the order in which they start, which wasm-bindgen's runner does not sort.
+        // On one thread tests end in the order in which they start, which wasm-bindgen's runner
+        // does not sort.
         if self.threads > 1 {
             started.sort();
         }

@@ -14,7 +14,8 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Parses a runner's closing line: `test result: ok. 3 passed; 0 failed; 1 ignored; ...`. Returns `None` for other lines.
+    /// Parses a runner's closing line: `test result: ok. 3 passed; 0 failed; 1 ignored; ...`.
+    /// Returns `None` for other lines.
     pub fn from_line(line: &str) -> Option<Self> {
         let counts = line.trim_start().strip_prefix("test result: ")?;
         let words: Vec<_> = counts.split([' ', ';', '.']).filter(|word| !word.is_empty()).collect();

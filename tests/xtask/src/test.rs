@@ -1,4 +1,5 @@
-//! `cargo xtask test`: runs the native tests, the core's tests in wasm, and the site's end-to-end tests.
+//! `cargo xtask test`: runs the native tests, the core's tests in wasm, and the site's end-to-end
+//! tests.
 
 use std::{path::Path, process::Command, thread};
 
@@ -15,9 +16,11 @@ use crate::{
     workspace::Workspace,
 };
 
-/// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
+/// The tests that count instructions under Valgrind. They take a minute, and run only with the
+/// workspace.
 const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
-/// The long soak tests as `(number of seeds, name)`. `None` runs each protocol; a named soak draws its own.
+/// The long soak tests as `(number of seeds, name)`. `None` runs each protocol; a named soak draws
+/// its own.
 const SOAKS: [(&str, Option<&str>); 4] = [
     ("20000", None),
     ("20000", Some("laws")),
@@ -70,13 +73,15 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
             tools::add_wasm_target(root)?;
             browser = checks.step("the browser", Browser::find_or_install);
         }
-        // The site's build and the tests often keep only one core busy, so they run in parallel. Real-time tests run alone afterwards.
+        // The site's build and the tests often keep only one core busy, so they run in parallel.
+        // Real-time tests run alone afterwards.
         let profile = if all { Profile::Release } else { Profile::Dev };
         let has_site = has(Part::Site) && browser.is_some();
         let is_built = thread::scope(|threads| {
             // The result can be ignored, because a compiler error recurs when the site is built.
             let wasm = has_site.then(|| threads.spawn(|| compile(root, profile, &Program::ALL)));
-            // Compile the native tests first, or cargo would wait for its lock while the site's tools are compiled.
+            // Compile the native tests first, or cargo would wait for its lock while the site's
+            // tools are compiled.
             let compiles = !has(Part::Native) || compile_native(checks);
             let site = wasm.filter(|_| compiles).map(|wasm| {
                 threads.spawn(move || {
@@ -116,7 +121,8 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
     })
 }
 
-/// Builds the command that runs the soak test program, with extra cargo `options`. The caller appends the program's arguments.
+/// Builds the command that runs the soak test program, with extra cargo `options`. The caller
+/// appends the program's arguments.
 pub fn soak(root: &Path, options: &[&str]) -> Command {
     let mut command = Command::new("cargo");
     command.current_dir(root).args([
@@ -164,14 +170,16 @@ fn in_firefox(checks: &mut Checks) {
     checks.tests(DESCRIPTION, tests, 1);
 }
 
-/// Builds the command for the `hosts` tests in wasm. They use the core as a library, and so share its compilation with the site.
+/// Builds the command for the `hosts` tests in wasm. They use the core as a library, and so share
+/// its compilation with the site.
 fn hosts_test_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
     tests.args(dev_wasm()).args(["--test", "hosts"]);
     Ok(tests)
 }
 
-/// Builds the command that also runs each crate's own tests in wasm, with the assertions of the profile `dev`.
+/// Builds the command that also runs each crate's own tests in wasm, with the assertions of the
+/// profile `dev`.
 fn all_wasm_tests_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
     tests

@@ -1,6 +1,9 @@
-//! External tools: the wasm target and `wasm-opt` for builds, and the checkers that tests run on the site.
+//! External tools: the wasm target and `wasm-opt` for builds, and the checkers that tests run on
+//! the site.
 //!
-//! Only the wasm target is required. Missing tools are installed once under the cargo home, in a folder for each version, so that a cache of the cargo home keeps them. Once all are installed, this module does not use the network.
+//! Only the wasm target is required. Missing tools are installed once under the cargo home, in a
+//! folder for each version, so that a cache of the cargo home keeps them. Once all are installed,
+//! this module does not use the network.
 
 use std::{
     fs,
@@ -54,7 +57,8 @@ pub fn add_wasm_target(root: &Path) -> Result<()> {
     })
 }
 
-/// Returns the path of `wasm-opt`, or `None` if it is not installed and neither micromamba nor npm can fetch it. The site works without it, but is larger.
+/// Returns the path of `wasm-opt`, or `None` if it is not installed and neither micromamba nor npm
+/// can fetch it. The site works without it, but is larger.
 ///
 /// # Errors
 /// Returns an error if there is no home folder to install it in.
@@ -73,7 +77,8 @@ pub fn wasm_opt() -> Result<Option<PathBuf>> {
     Ok(found)
 }
 
-/// Returns the `node_modules` folder of `tests/package.json`, installing it on first use. Returns `None` if npm is missing or the installation fails.
+/// Returns the `node_modules` folder of `tests/package.json`, installing it on first use. Returns
+/// `None` if npm is missing or the installation fails.
 ///
 /// # Errors
 /// Returns an error if there is no home folder to install the packages in.
@@ -104,7 +109,8 @@ pub fn node_file(path: &str) -> Result<Option<PathBuf>> {
     Ok(node_modules()?.map(|modules| modules.join(path)))
 }
 
-/// Returns a folder for `PYTHONPATH` that contains Python-Markdown, or `None` without Python or pip.
+/// Returns a folder for `PYTHONPATH` that contains Python-Markdown, or `None` without Python or
+/// pip.
 ///
 /// # Errors
 /// Returns an error if there is no home folder to install it in.
@@ -128,7 +134,8 @@ pub fn maturin() -> Result<Option<PathBuf>> {
     Ok(pip_packages(&[MATURIN], "maturin")?.map(|home| home.join("bin/maturin")))
 }
 
-/// Returns a folder with the PyPI `packages`, installing them unless it already contains `module`. Returns `None` if Python is missing or the installation fails.
+/// Returns a folder with the PyPI `packages`, installing them unless it already contains `module`.
+/// Returns `None` if Python is missing or the installation fails.
 fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
     let name = format!("python-{}", packages.join("-").replace("==", "-"));
     let home = tools_home()?.join(&name);
@@ -149,7 +156,8 @@ fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
     Ok(is_installed.then_some(home))
 }
 
-/// Returns the path of `program` in a conda-forge package, installing it on first use. Returns `None` if micromamba is missing or the installation fails.
+/// Returns the path of `program` in a conda-forge package, installing it on first use. Returns
+/// `None` if micromamba is missing or the installation fails.
 fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<PathBuf>> {
     let home = tools_home()?.join(format!("conda-{package}-{version}"));
     let file = home.join("bin").join(program);

@@ -1,4 +1,5 @@
-//! The crates of the workspace, read from `cargo metadata` so that no list needs updating for a new crate.
+//! The crates of the workspace, read from `cargo metadata` so that no list needs updating for a new
+//! crate.
 
 use std::{
     path::Path,
@@ -84,7 +85,8 @@ impl Workspace {
 }
 
 impl Package {
-    /// Returns the cargo arguments that select only this package, with the features that its tests need.
+    /// Returns the cargo arguments that select only this package, with the features that its tests
+    /// need.
     pub fn selection(&self) -> Vec<&str> {
         let features =
             self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));

@@ -28,7 +28,8 @@ pub fn element(selector: &str) -> Option<Element> {
 /// Moves the focus to the first element that a selector matches.
 pub fn focus_first(selector: &str) {
     if let Some(element) = element(selector) {
-        // SVG elements have the same `focus` method, so the unchecked cast works for them too. If the element cannot be focused, the focus does not move.
+        // SVG elements have the same `focus` method, so the unchecked cast works for them too. If
+        // the element cannot be focused, the focus does not move.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
 }

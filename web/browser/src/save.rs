@@ -19,7 +19,9 @@ pub fn download(blob: &Blob, name: &str) -> Result<(), JsValue> {
     Url::revoke_object_url(&url)
 }
 
-/// Copies `text` to the clipboard, and resolves to whether that succeeded. The write starts immediately, while the click still counts as a user gesture. A page without HTTPS has no clipboard.
+/// Copies `text` to the clipboard, and resolves to whether that succeeded. The write starts
+/// immediately, while the click still counts as a user gesture. A page without HTTPS has no
+/// clipboard.
 pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
     let clipboard = window()
         .map(|window| window.navigator().clipboard())

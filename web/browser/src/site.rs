@@ -1,4 +1,5 @@
-//! Bindings to `static/header/header.js`. In a page without that script, such as an embed, the calls do nothing.
+//! Bindings to `static/header/header.js`. In a page without that script, such as an embed, the
+//! calls do nothing.
 
 use crate::window;
 use js_sys::{Array, Function, Promise, Reflect};
@@ -9,17 +10,20 @@ pub fn search(query: &str) -> Option<Promise> {
     call("find", &query.into(), &JsValue::UNDEFINED)
 }
 
-/// Navigates to the application in `folder`, which opens `files`. The promise is rejected if browser storage is unavailable.
+/// Navigates to the application in `folder`, which opens `files`. The promise is rejected if
+/// browser storage is unavailable.
 pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
     call("handOver", files, &folder.into())
 }
 
-/// Starts encoding SVG frames as `webm` or `gif`. The promise resolves to the function described in `static/clip/clip.js`.
+/// Starts encoding SVG frames as `webm` or `gif`. The promise resolves to the function described in
+/// `static/clip/clip.js`.
 pub fn encode_clip(frames: &Array, format: &str) -> Option<Promise> {
     call("clip", frames, &format.into())
 }
 
-/// Reports that `url` failed to load. The site then checks for a new deployment, and offers a reload if there is one.
+/// Reports that `url` failed to load. The site then checks for a new deployment, and offers a
+/// reload if there is one.
 pub(crate) fn report_missing(url: &str) {
     let _ = call("missing", &url.into(), &JsValue::UNDEFINED);
 }

@@ -1,4 +1,5 @@
-//! Reads spreadsheet workbooks through `static/codecs/tables.js`, which fetches its wasm module on first use.
+//! Reads spreadsheet workbooks through `static/codecs/tables.js`, which fetches its wasm module on
+//! first use.
 
 use crate::{error_message, site};
 use js_sys::Reflect;
@@ -21,10 +22,12 @@ pub fn is_zip(head: &[u8]) -> bool {
     head.starts_with(b"PK\x03\x04")
 }
 
-/// Reads the sheet that holds tasks or an operation history. Returns `None` if `file` is not a workbook or the page cannot read workbooks.
+/// Reads the sheet that holds tasks or an operation history. Returns `None` if `file` is not a
+/// workbook or the page cannot read workbooks.
 ///
 /// # Errors
-/// Returns an error if the workbook is damaged, or the file is recognised as another program's format.
+/// Returns an error if the workbook is damaged, or the file is recognised as another program's
+/// format.
 pub async fn read_sheet(file: &File, prefers_history: bool) -> Result<Option<Sheet>, String> {
     let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else {
         return Ok(None);

@@ -1,4 +1,6 @@
-//! The page's handle to a web worker. Dropping it terminates the worker, so cancellation never waits. This module uses the browser's API instead of `gloo-worker` for that reason, and to detect a worker that fails to load.
+//! The page's handle to a web worker. Dropping it terminates the worker, so cancellation never
+//! waits. This module uses the browser's API instead of `gloo-worker` for that reason, and to
+//! detect a worker that fails to load.
 
 use crate::site::report_missing;
 use crate::{element, error_message, window};
@@ -13,17 +15,20 @@ pub fn cores() -> usize {
     window().map_or(0, |window| window.navigator().hardware_concurrency() as usize).max(1)
 }
 
-/// A web worker that signals readiness with its first message. Messages to it are queued until then.
+/// A web worker that signals readiness with its first message. Messages to it are queued until
+/// then.
 pub struct Worker {
     worker: web_sys::Worker,
     /// The queued messages, or `None` once the worker is ready.
     waiting: Rc<RefCell<Option<Vec<JsValue>>>>,
-    /// Listeners that unregister before they are freed, because a worker terminated while loading may still raise an error.
+    /// Listeners that unregister before they are freed, because a worker terminated while loading
+    /// may still raise an error.
     _listeners: [EventListener; 2],
 }
 
 impl Worker {
-    /// Starts the worker script, whose content-hashed URL is in the page's `switchyard-worker` meta tag. `name` selects which application the worker serves.
+    /// Starts the worker script, whose content-hashed URL is in the page's `switchyard-worker` meta
+    /// tag. `name` selects which application the worker serves.
     ///
     /// # Errors
     /// Returns an error with the browser's message if the worker cannot be created.

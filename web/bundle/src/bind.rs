@@ -1,4 +1,5 @@
-//! Generates the JavaScript glue of the wasm programs with wasm-bindgen's library. Unlike the command-line tool, the library needs no installation and always has the version in `Cargo.lock`.
+//! Generates the JavaScript glue of the wasm programs with wasm-bindgen's library. Unlike the
+//! command-line tool, the library needs no installation and always has the version in `Cargo.lock`.
 
 use std::{fs, path::Path};
 
@@ -20,7 +21,8 @@ pub struct BoundProgram {
     pub declarations: String,
     /// The wasm binary.
     pub wasm: Vec<u8>,
-    /// The interpreter of scripted policies, if it ships with this program. Pages use the engine's copy.
+    /// The interpreter of scripted policies, if it ships with this program. Pages use the engine's
+    /// copy.
     pub interpreter: Option<Vec<u8>>,
 }
 

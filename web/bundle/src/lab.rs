@@ -1,4 +1,5 @@
-//! Writes the laboratory to `lab/`: the page from `static/lab/` and its wasm program. The laboratory's web workers run the shared engine.
+//! Writes the laboratory to `lab/`: the page from `static/lab/` and its wasm program. The
+//! laboratory's web workers run the shared engine.
 
 use std::{fs, path::Path};
 

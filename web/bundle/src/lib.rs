@@ -1,4 +1,5 @@
-//! The bundler, which assembles the site from compiled wasm programs and generated pages. `cargo xtask` builds those and then runs it.
+//! The bundler, which assembles the site from compiled wasm programs and generated pages.
+//! `cargo xtask` builds those and then runs it.
 
 pub mod bind;
 pub mod nesting;

@@ -2,7 +2,8 @@
 
 use crate::nesting::flatten;
 
-/// Removes indentation, empty lines and comment lines from `script`. No string literal in the site's scripts depends on these.
+/// Removes indentation, empty lines and comment lines from `script`. No string literal in the
+/// site's scripts depends on these.
 pub fn minify_script(script: &str) -> String {
     let lines =
         script.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
@@ -16,7 +17,8 @@ pub fn strip_comments(text: &str, opening: &str, closing: &str) -> String {
         .collect()
 }
 
-/// Removes comments, indentation and spaces around punctuation from `sheet`, and flattens nested rules. No string literal in the site's style sheets contains any of these.
+/// Removes comments, indentation and spaces around punctuation from `sheet`, and flattens nested
+/// rules. No string literal in the site's style sheets contains any of these.
 pub fn minify_css(sheet: &str) -> String {
     let code = strip_comments(sheet, "/*", "*/");
     let lines = code

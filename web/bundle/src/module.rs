@@ -1,4 +1,5 @@
-//! Writes the ES module to `dist/module/`: the simulator for scripts in pages and in Node, as a folder to copy or install.
+//! Writes the ES module to `dist/module/`: the simulator for scripts in pages and in Node, as a
+//! folder to copy or install.
 //!
 //! The file names have no content hash, because users write them in their imports.
 
@@ -20,7 +21,8 @@ pub const FOLDER: &str = "module";
 /// Writes the compiled module into the site.
 ///
 /// # Errors
-/// Returns an error if the module has not been compiled, or wasm-bindgen's output has an unexpected form.
+/// Returns an error if the module has not been compiled, or wasm-bindgen's output has an unexpected
+/// form.
 pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     let name = "switchyard";
     let folder = site.join(FOLDER);
@@ -74,7 +76,8 @@ fn patch_wasm_url(script: &str) -> Result<String> {
     Ok(script.replace(WASM_URL, &patched) + URL_HELPER)
 }
 
-/// Removes the raw wasm exports, which are internal and typed `any`, from the declarations. Also removes `Symbol.dispose`, which only the newest TypeScript libraries accept.
+/// Removes the raw wasm exports, which are internal and typed `any`, from the declarations. Also
+/// removes `Symbol.dispose`, which only the newest TypeScript libraries accept.
 fn public_declarations(declarations: &str) -> Result<String> {
     const OPENING: &str =
         "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";

@@ -1,8 +1,10 @@
 //! Rewrites nested CSS rules as flat ones.
 //!
-//! The site supports Chrome 111 and Safari 16.4, which drop nested rules. Nesting is complete only from Chrome 120 and Safari 17.2.
+//! The site supports Chrome 111 and Safari 16.4, which drop nested rules. Nesting is complete only
+//! from Chrome 120 and Safari 17.2.
 
-/// Returns `sheet` with each nested rule written out under its full selector, in the same order and with the same specificity.
+/// Returns `sheet` with each nested rule written out under its full selector, in the same order and
+/// with the same specificity.
 ///
 /// The sheet must have no comments.
 pub fn flatten(sheet: &str) -> String {
@@ -53,7 +55,8 @@ fn move_declarations(declarations: &mut String, selector: Option<&str>, output: 
 
 /// Returns the full form of a list of selectors that is nested in `parent`.
 fn resolve(selectors: &str, parent: &str) -> String {
-    // The standard defines `&` as `:is(parent)`. A single parent at the start means the same without the wrapper.
+    // The standard defines `&` as `:is(parent)`. A single parent at the start means the same
+    // without the wrapper.
     let wrapped = format!(":is({parent})");
     let prefix = if split_after(parent, &[',']).len() == 1 { parent } else { &wrapped };
     let resolved = split_after(selectors, &[',']).into_iter().map(|selector| {

@@ -1,4 +1,7 @@
-//! Adds offline support (a progressive web app): a service worker that lists every file with its digest, a manifest with icons, and tags in each page that load them. The sources are in `static/offline/`. The header's scripts are added here too, because the search also needs the finished site.
+//! Adds offline support (a progressive web app): a service worker that lists every file with its
+//! digest, a manifest with icons, and tags in each page that load them. The sources are in
+//! `static/offline/`. The header's scripts are added here too, because the search also needs the
+//! finished site.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -34,7 +37,8 @@ const SCRIPTS: [&str; 5] = [
     "header/handover.js",
 ];
 const WORKER: &str = "sw.js";
-/// A copy of the service worker's file lists, used to build SCORM packages. Some hosts, including `cargo xtask serve`, have no service worker.
+/// A copy of the service worker's file lists, used to build SCORM packages. Some hosts, including
+/// `cargo xtask serve`, have no service worker.
 const LISTS: &str = "files.txt";
 /// The pages that start the playground's wasm program.
 const ENTRY_PAGES: [&str; 2] = ["play/index.html", "embed/index.html"];
@@ -62,10 +66,12 @@ const UNCACHED: [&str; 9] = [
 ];
 
 fn is_uncached(name: &str) -> bool {
-    // `*.subject.svg` stills serve snippets in third-party pages, and the gallery is usable without its thumbnails.
+    // `*.subject.svg` stills serve snippets in third-party pages, and the gallery is usable without
+    // its thumbnails.
     let is_still =
         name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
-    // Programs are cached in decompressed form. The ES module is cached because the teacher's tools load it.
+    // Programs are cached in decompressed form. The ES module is cached because the teacher's tools
+    // load it.
     let is_optional = is_still || packed::is_packing_output(name);
     is_optional
         || UNCACHED.iter().any(|prefix| name.starts_with(prefix))
@@ -121,7 +127,8 @@ pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     Ok(fs::write(dist.join(WORKER), lists + &worker)?)
 }
 
-/// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures and redirect pages are returned unchanged.
+/// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures and
+/// redirect pages are returned unchanged.
 fn make_installable(name: &str, page: &str) -> Result<String> {
     // Check only the `<html>` tag, because style sheets mention `data-embed` too.
     let root = page
@@ -166,7 +173,8 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
     )
 }
 
-/// Returns the JavaScript that precedes the service worker: the version, and the files with their digests by cache group.
+/// Returns the JavaScript that precedes the service worker: the version, and the files with their
+/// digests by cache group.
 fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     let playground =
         files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;

@@ -1,4 +1,5 @@
-//! Runs `wasm-opt` on release builds. Results are cached by a hash of their inputs, so unchanged programs are not optimised again.
+//! Runs `wasm-opt` on release builds. Results are cached by a hash of their inputs, so unchanged
+//! programs are not optimised again.
 
 use std::{
     fs,
@@ -28,18 +29,21 @@ const FEATURES: [&str; 6] = [
 const PASSES: [&str; 5] = [
     // Higher levels take twice as long, and their output compresses no better.
     "-O2",
-    // No data is stored below address 1024: the linker puts the stack first, and its far end is there.
+    // No data is stored below address 1024: the linker puts the stack first, and its far end is
+    // there.
     "--low-memory-unused",
     // Inlining a function into its only caller makes the output compress worse.
     "--one-caller-inline-max-function-size=0",
-    // The instances of a generic function then lie within gzip's window of each other, which saves 6 %.
+    // The instances of a generic function then lie within gzip's window of each other, which saves
+    // 6 %.
     "--reorder-functions-by-name",
     "--strip-debug",
 ];
 /// The maximum number of cached results, enough for a few builds.
 const CACHED_MAX: usize = 20;
 
-/// Returns the path of `wasm-opt` in a release build, if it is available. The site works without it.
+/// Returns the path of `wasm-opt` in a release build, if it is available. The site works without
+/// it.
 pub fn wasm_opt(profile: Profile) -> Option<&'static Path> {
     static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
     (profile == Profile::Release)
@@ -61,7 +65,8 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
     ));
     if !result.is_file() {
         fs::create_dir_all(&cache_dir)?;
-        // Write to a temporary name first, so that an interrupted run leaves no partial file in the cache.
+        // Write to a temporary name first, so that an interrupted run leaves no partial file in the
+        // cache.
         let partial = result.with_extension("partial");
         let description = format!(
             "wasm-opt on {}: up to a minute",

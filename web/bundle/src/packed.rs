@@ -1,4 +1,6 @@
-//! Writes LZMA2-compressed copies of the playground and the engine, and their decoder. Only the published site has them; the loader falls back to the uncompressed program if a host does not serve them.
+//! Writes LZMA2-compressed copies of the playground and the engine, and their decoder. Only the
+//! published site has them; the loader falls back to the uncompressed program if a host does not
+//! serve them.
 
 use std::{fs, path::Path};
 
@@ -15,7 +17,8 @@ pub const EXTENSION: &str = ".lzma2";
 /// The prefix of the decoder's file name.
 pub const UNPACKER_PREFIX: &str = "unpack-";
 
-/// Writes the decoder and returns its file name, or `None` in a development build, which compresses nothing.
+/// Writes the decoder and returns its file name, or `None` in a development build, which compresses
+/// nothing.
 ///
 /// # Errors
 /// Returns an error if the decoder has not been compiled or cannot be written.

@@ -1,4 +1,7 @@
-//! Builds the playground's page from `static/index.html`, following Trunk's conventions: each element marked `data-trunk` becomes a content-hashed file or a part of the page. Trunk can therefore serve the same source, but is not required. All style sheets are merged into one file, which takes one request and is a third smaller when compressed.
+//! Builds the playground's page from `static/index.html`, following Trunk's conventions: each
+//! element marked `data-trunk` becomes a content-hashed file or a part of the page. Trunk can
+//! therefore serve the same source, but is not required. All style sheets are merged into one file,
+//! which takes one request and is a third smaller when compressed.
 
 use std::{fs, path::Path};
 
@@ -13,7 +16,9 @@ use crate::playground::WrittenProgram;
 const SOURCES: &str = "static";
 /// The attribute that marks an element for the bundler.
 const MARK: &str = "data-trunk";
-/// The placeholder that Trunk's server replaces with a CSP nonce. It is removed here: a static site's nonce would be the same for every visitor and protect nothing, and the page has no inline scripts.
+/// The placeholder that Trunk's server replaces with a CSP nonce. It is removed here: a static
+/// site's nonce would be the same for every visitor and protect nothing, and the page has no inline
+/// scripts.
 const NONCE: &str = " 'nonce-{{NONCE}}'";
 /// The folder of the scripts that load the program. Trunk copies it; here they become one file.
 const LOADER: &str = "loader";
@@ -22,7 +27,8 @@ const NO_UNPACKER: &str = "const UNPACKER = \"\";";
 /// The URL of the web worker's script in the source page.
 const WORKER: &str = "\"./switchyard-engine_loader.js\"";
 
-/// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the engine's file names.
+/// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the
+/// engine's file names.
 ///
 /// # Errors
 /// Returns an error if a file is missing or the page has an unsupported Trunk directive.
@@ -88,7 +94,8 @@ pub fn write(
         );
     }
     let styles = write_hashed("playground.css", styles)?;
-    // Chromium's preload scanner stops at a script if the CSP is in a meta element, so request the files for the first paint before the first script.
+    // Chromium's preload scanner stops at a script if the CSP is in a meta element, so request the
+    // files for the first paint before the first script.
     let preloads = format!(
         "<link rel=\"preload\" href=\"./{styles}\" as=\"style\"><link rel=\"modulepreload\" href=\"./{start}\"><script"
     );
@@ -100,7 +107,8 @@ pub fn write(
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
 }
 
-/// Concatenates the loader's `modules` into one script without imports and exports, which saves a round trip per module.
+/// Concatenates the loader's `modules` into one script without imports and exports, which saves a
+/// round trip per module.
 ///
 /// # Errors
 /// Returns an error if a module is missing.

@@ -1,11 +1,14 @@
-//! Writes the two pages that run the playground's program, each one folder below the assets: `play/`, and `embed/`, which is the same page marked as an embedded figure. The landing page at the root is written by the site generator.
+//! Writes the two pages that run the playground's program, each one folder below the assets:
+//! `play/`, and `embed/`, which is the same page marked as an embedded figure. The landing page at
+//! the root is written by the site generator.
 
 use std::{fs, path::Path};
 
 use anyhow::{Result, ensure};
 use xtask::server::SITE_HEADERS;
 
-/// Writes `page` as `play/index.html` and `embed/index.html`, together with [`HEADERS_FILE`] and [`PLAIN_SCRIPT`].
+/// Writes `page` as `play/index.html` and `embed/index.html`, together with [`HEADERS_FILE`] and
+/// [`PLAIN_SCRIPT`].
 ///
 /// # Errors
 /// Returns an error if the page or `figure.js` has an unexpected form.
@@ -22,12 +25,15 @@ pub fn write(dist: &Path, page: &str) -> Result<()> {
     )?)
 }
 
-/// The file that asks some hosts, Netlify among them, to send [`SITE_HEADERS`]. They do not serve it.
+/// The file that asks some hosts, Netlify among them, to send [`SITE_HEADERS`]. They do not serve
+/// it.
 pub const HEADERS_FILE: &str = "_headers";
-/// The file name of the figure's script for third-party pages, which is a classic script instead of a module.
+/// The file name of the figure's script for third-party pages, which is a classic script instead of
+/// a module.
 pub const PLAIN_SCRIPT: &str = "embed.js";
 
-/// Converts an ES module to a classic script, which browsers load from any host regardless of CORS headers.
+/// Converts an ES module to a classic script, which browsers load from any host regardless of CORS
+/// headers.
 fn to_plain_script(module: &str) -> Result<String> {
     const META_URL: &str = "import.meta.url";
     let code = crate::minify::minify_script(module);

@@ -1,4 +1,5 @@
-//! Writes the files of the playground and the engine. Their names contain a content hash, so a page never loads a program of another version.
+//! Writes the files of the playground and the engine. Their names contain a content hash, so a page
+//! never loads a program of another version.
 
 use std::{fs, path::Path};
 
@@ -7,7 +8,8 @@ use xtask::programs::{Profile, Program};
 
 use crate::{bind::bind, minify::minify_script, packed, page, pages};
 
-/// The script that follows the loader's `download.js` in a web worker. It calls `reportError`, because a rejected promise would not reach the page.
+/// The script that follows the loader's `download.js` in a web worker. It calls `reportError`,
+/// because a rejected promise would not reach the page.
 const START_ENGINE: &str = "importScripts('./NAME.js');
 compiled(new URL('./NAME_bg.wasm', location.href).href)
 .then((module) => wasm_bindgen({ module_or_path: module }))
@@ -44,7 +46,8 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
     Ok(WrittenProgram { name, bytes: engine.wasm.len() })
 }
 
-/// Writes the pages that run the playground's program into `site`, with all their assets except the engine.
+/// Writes the pages that run the playground's program into `site`, with all their assets except the
+/// engine.
 ///
 /// # Errors
 /// Returns an error if the playground has not been compiled.

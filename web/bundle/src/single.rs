@@ -1,6 +1,10 @@
 //! The single-file export of a figure, and its download sizes.
 //!
-//! `embed/offline.tpl` is an HTML template with the styles, scripts and compressed program of `embed/`, and placeholders for a run, which `web/picture/src/embed/offline.rs` fills in. Its Content Security Policy allows scripts and styles only by hash, so that inserted content cannot execute, and forbids all connections. `embed/sizes.json` holds the download sizes that the playground displays.
+//! `embed/offline.tpl` is an HTML template with the styles, scripts and compressed program of
+//! `embed/`, and placeholders for a run, which `web/picture/src/embed/offline.rs` fills in. Its
+//! Content Security Policy allows scripts and styles only by hash, so that inserted content cannot
+//! execute, and forbids all connections. `embed/sizes.json` holds the download sizes that the
+//! playground displays.
 
 use std::{fs, path::Path};
 
@@ -44,7 +48,8 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
         .split('"')
         .find_map(|value| value.strip_suffix("_loader.js"))
         .context("the page has a worker")?;
-    // Hosts use the best compression. That takes 15 s for an unoptimised program, so only release builds do the same.
+    // Hosts use the best compression. That takes 15 s for an unoptimised program, so only release
+    // builds do the same.
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
     let gzip_file = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
     let program = gzip_file(&loader_path("data-wasm")?)?;
@@ -72,7 +77,8 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     Ok(fs::write(dist.join(TEMPLATE), template)?)
 }
 
-/// Returns the template with the styles and scripts in `files` and the compressed programs in `packed` inlined.
+/// Returns the template with the styles and scripts in `files` and the compressed programs in
+/// `packed` inlined.
 fn template(
     dist: &Path,
     files: &[String],

@@ -1,6 +1,7 @@
 //! Download sizes: every file of the site, raw and compressed as a static host would send it.
 //!
-//! A program's size varies with the machine, the compiler's settings and `wasm-opt`, so a budget is set at least 3 % above it.
+//! A program's size varies with the machine, the compiler's settings and `wasm-opt`, so a budget is
+//! set at least 3 % above it.
 
 use std::{collections::BTreeSet, fs, io::Write, path::Path};
 
@@ -15,15 +16,20 @@ use xtask::{
 
 use crate::{lab, packed, page::attribute, pages::PLAIN_SCRIPT, single};
 
-/// The download budget of the playground in bytes: its LZMA2-compressed wasm, plus the gzipped decoder and script.
+/// The download budget of the playground in bytes: its LZMA2-compressed wasm, plus the gzipped
+/// decoder and script.
 const PLAYGROUND_MAX: usize = 2_150_000;
-/// The download budget of the engine, measured like `PLAYGROUND_MAX`. It covers the simulator, importers, checkers, explorer and pictures.
+/// The download budget of the engine, measured like `PLAYGROUND_MAX`. It covers the simulator,
+/// importers, checkers, explorer and pictures.
 const ENGINE_MAX: usize = 2_210_000;
-/// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches them only when it needs a simulation.
+/// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the
+/// exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches
+/// them only when it needs a simulation.
 const MODULE_MAX: usize = 2_065_000;
 /// The gzip budget of the laboratory page's program, which contains no simulator code.
 const LAB_PAGE_MAX: usize = 185_000;
-/// The gzip budget of the interpreter of scripted policies, which is fetched only when a script is used.
+/// The gzip budget of the interpreter of scripted policies, which is fetched only when a script is
+/// used.
 const INTERPRETER_MAX: usize = 360_000;
 /// The gzip budget of the figure element's script.
 const ELEMENT_MAX: usize = 6_000;
@@ -31,7 +37,8 @@ const ELEMENT_MAX: usize = 6_000;
 const SINGLE_FILE_MAX: usize = 2_600_000;
 /// The files of the ES module that a page fetches.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
-/// The maximum number of pages listed per folder. A larger folder is collapsed into one row, and its largest page represents its budget.
+/// The maximum number of pages listed per folder. A larger folder is collapsed into one row, and
+/// its largest page represents its budget.
 const PAGES_LISTED: usize = 12;
 /// The extensions of already compressed files, which are listed at their raw size.
 const PACKED: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
@@ -86,7 +93,8 @@ impl Sizes {
         Ok(Self { rows, paints })
     }
 
-    /// Formats a table with a row per file, a total, and a row per budget. A folder with many pages gets one row for their sum and one for its largest page.
+    /// Formats a table with a row per file, a total, and a row per budget. A folder with many pages
+    /// gets one row for their sum and one for its largest page.
     pub fn table(&self) -> String {
         let names = self.rows.iter().chain(&self.paints).map(|row| row.name.len());
         let width = names.max().unwrap_or(0).max(24);

@@ -1,4 +1,5 @@
-//! An encoder for looping GIFs. Each frame has its own palette and is transparent where it equals the previous frame, because little of a figure moves and LZW compresses long runs best.
+//! An encoder for looping GIFs. Each frame has its own palette and is transparent where it equals
+//! the previous frame, because little of a figure moves and LZW compresses long runs best.
 
 use crate::palette::Palette;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};

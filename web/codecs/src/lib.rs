@@ -1,4 +1,5 @@
-//! The codecs that the site's scripts use, as a wasm program of its own. `static/codecs/codecs.d.ts` declares them.
+//! The codecs that the site's scripts use, as a wasm program of its own.
+//! `static/codecs/codecs.d.ts` declares them.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -19,7 +20,8 @@ pub fn archive_max() -> usize {
     switchyard_office::ARCHIVE_MAX
 }
 
-/// Extracts the text from an export of a learning management system: a table in any encoding, a workbook, or an archive of submissions.
+/// Extracts the text from an export of a learning management system: a table in any encoding, a
+/// workbook, or an archive of submissions.
 #[wasm_bindgen(js_name = classText)]
 pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
     ForeignFile::refuse(bytes)?;

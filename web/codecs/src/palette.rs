@@ -1,6 +1,8 @@
 //! The palette of a frame, by the popularity algorithm.
 //!
-//! A figure consists of a few flat colours, which must be preserved, and their blends at edges. The `gif` crate's NeuQuant is designed for photographs and samples pixels, which would shift the flat colours between frames.
+//! A figure consists of a few flat colours, which must be preserved, and their blends at edges. The
+//! `gif` crate's NeuQuant is designed for photographs and samples pixels, which would shift the
+//! flat colours between frames.
 
 use std::cmp::Reverse;
 

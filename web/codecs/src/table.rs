@@ -18,7 +18,8 @@ pub struct Sheet {
     pub is_history: bool,
 }
 
-/// Reads the sheet that holds tasks or an operation history. Returns `None` if the file is not a workbook, and fails if it is recognised as another program's format.
+/// Reads the sheet that holds tasks or an operation history. Returns `None` if the file is not a
+/// workbook, and fails if it is recognised as another program's format.
 #[wasm_bindgen(js_name = readSheet)]
 pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, JsError> {
     let map = ColumnMap::default();
@@ -32,7 +33,8 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
     }))
 }
 
-/// Translates a file parser's note or error into Chinese, for pages whose programs do not include those translations.
+/// Translates a file parser's note or error into Chinese, for pages whose programs do not include
+/// those translations.
 #[wasm_bindgen(js_name = toChinese)]
 pub fn to_chinese(message: &str) -> String {
     Lang::Zh.translate_error(message)

@@ -62,7 +62,8 @@ pub struct Run {
     pub events: u64,
     /// The hash of the events up to `reached`.
     pub fingerprint: String,
-    /// The metric of each of the scenario's expectations, and whether it was met. Empty unless the run finished.
+    /// The metric of each of the scenario's expectations, and whether it was met. Empty unless the
+    /// run finished.
     pub claims: Vec<(String, bool)>,
     /// The scenario as YAML, with the overrides applied.
     pub scenario: String,
@@ -263,7 +264,8 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
     sweeps.into_iter().map(sweep).collect()
 }
 
-/// Reads the last `LISTED_MAX` rows of `table`, keyed by rowid, and adds the number of omitted rows to `unlisted`.
+/// Reads the last `LISTED_MAX` rows of `table`, keyed by rowid, and adds the number of omitted rows
+/// to `unlisted`.
 fn latest<T>(
     reader: &Reader,
     table: &str,

@@ -6,10 +6,12 @@ use switchyard::scenario::RunConfig;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// The longest run to replay, in events. The page waits for the result, about as long as when it opens a link to a long run.
+/// The longest run to replay, in events. The page waits for the result, about as long as when it
+/// opens a link to a long run.
 const EVENTS_MAX: u64 = 300_000;
 const STEPS_PER_BATCH: u64 = 1_000;
-/// The limit on simulation steps, which is higher than `EVENTS_MAX` because some steps emit no event.
+/// The limit on simulation steps, which is higher than `EVENTS_MAX` because some steps emit no
+/// event.
 const STEPS_MAX: u64 = 4 * EVENTS_MAX;
 
 /// The result of replaying a stored run.

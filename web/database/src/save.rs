@@ -11,7 +11,8 @@ use switchyard::scenario::{Problem, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// Number of steps between two calls of `Recorder::gather`, which must collect names before the world discards them.
+/// Number of steps between two calls of `Recorder::gather`, which must collect names before the
+/// world discards them.
 const STEPS: u64 = 1_000;
 /// The memory limit for the rows, in bytes, enough for about 400,000 tasks.
 const BYTES_MAX: usize = 140_000_000;
@@ -25,14 +26,16 @@ pub enum SaveFailure {
     TooLong,
 }
 
-/// Returns the file that `switchyard run SOURCE --store` would write. A run that is not over at `at` is stored as stopped at that time.
+/// Returns the file that `switchyard run SOURCE --store` would write. A run that is not over at
+/// `at` is stored as stopped at that time.
 ///
 /// # Errors
 /// See [`SaveFailure`].
 pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
     let scenario = &config.scenario;
     let mut world = World::from_config(config).map_err(SaveFailure::Scenario)?;
-    // Find out first whether the run ends by `at`. If so, its metrics must cover its actual length instead of the time up to `at`.
+    // Find out first whether the run ends by `at`. If so, its metrics must cover its actual length
+    // instead of the time up to `at`.
     let mut probe = world.clone();
     probe.run(at, &mut ());
     probe.check_scripts().map_err(SaveFailure::Scenario)?;
@@ -76,7 +79,8 @@ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveF
 
 /// Builds a database with the full schema and with `batches` as the rows of run 1.
 fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
-    // Only one migration is supported, because a second would alter tables and there is no SQL engine here.
+    // Only one migration is supported, because a second would alter tables and there is no SQL
+    // engine here.
     let [schema] = MIGRATIONS;
     let mut writer = Writer::default();
     for sql in schema

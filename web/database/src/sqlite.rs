@@ -1,6 +1,10 @@
-//! SQLite's file format (<https://www.sqlite.org/fileformat2.html>): whole tables are read, and a whole file is written once.
+//! SQLite's file format (<https://www.sqlite.org/fileformat2.html>): whole tables are read, and a
+//! whole file is written once.
 //!
-//! There is no SQL, lookup or in-place update. SQLite itself would need a C compiler for wasm, which the project's build does not require. The small Rust crates (`sqlite_wasm_reader`, `sqlite-btree`) only read, and an engine such as Turso is too large a download for opening and saving a file.
+//! There is no SQL, lookup or in-place update. SQLite itself would need a C compiler for wasm,
+//! which the project's build does not require. The small Rust crates (`sqlite_wasm_reader`,
+//! `sqlite-btree`) only read, and an engine such as Turso is too large a download for opening and
+//! saving a file.
 
 mod wal;
 mod read;
@@ -12,7 +16,8 @@ pub use record::Value;
 pub use wal::is_log;
 pub use write::Writer;
 
-/// The error for a file that violates the format, for example by being truncated or having inconsistent pages.
+/// The error for a file that violates the format, for example by being truncated or having
+/// inconsistent pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Damaged;
 
@@ -20,7 +25,8 @@ const MAGIC: &[u8; 16] = b"SQLite format 3\0";
 /// The length of the file's header, which is the start of page 1.
 const HEADER: usize = 100;
 
-/// The offset of the page size in the file header. The following constants locate the other header fields.
+/// The offset of the page size in the file header. The following constants locate the other header
+/// fields.
 const PAGE_SIZE_OFFSET: usize = 16;
 const RESERVED_OFFSET: usize = 20;
 const CHANGES_OFFSET: usize = 24;
@@ -35,7 +41,8 @@ const VALID_FOR_OFFSET: usize = 92;
 enum Tree {
     /// A tree keyed by rowid, in which only leaves hold records.
     Table,
-    /// A tree keyed by the record itself, as in an index or a `WITHOUT ROWID` table. Every cell holds a record.
+    /// A tree keyed by the record itself, as in an index or a `WITHOUT ROWID` table. Every cell
+    /// holds a record.
     Index,
 }
 
@@ -49,7 +56,8 @@ impl Tree {
             + if is_leaf { LEAF_BIT } else { 0 }
     }
 
-    /// Returns how many bytes of a record are stored in its cell. The rest go into a chain of overflow pages.
+    /// Returns how many bytes of a record are stored in its cell. The rest go into a chain of
+    /// overflow pages.
     fn local_size(self, length: usize, usable: usize) -> usize {
         // The thresholds are X and M in the section on b-tree pages of the file format.
         let max = if self == Self::Table { usable - 35 } else { (usable - 12) * 64 / 255 - 23 };

@@ -100,7 +100,8 @@ fn assert_integrity(db: &Connection, context: &str) {
 
 #[test]
 fn sqlite_reads_and_changes_trees_of_every_shape() {
-    // Four long keys fill a page, so each row count ends a tree level at a different position. `edges` covers the lengths at which records overflow.
+    // Four long keys fill a page, so each row count ends a tree level at a different position.
+    // `edges` covers the lengths at which records overflow.
     let shapes = (0..40).chain(123..128).map(|count| samples(std::iter::repeat_n(960, count)));
     let edges = [
         samples(970..1_010),
@@ -214,7 +215,8 @@ fn a_damaged_file_gives_rows_or_an_error() {
     for _ in 0..3_000 {
         let mut file = file.clone();
         for _ in 0..6 {
-            // Headers and pointers are at the start of a page, and the cells of interior pages at its end.
+            // Headers and pointers are at the start of a page, and the cells of interior pages at
+            // its end.
             let page = rng.bits() as usize % (file.len() / 4_096);
             let offset = page * 4_096
                 + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;

@@ -9,12 +9,14 @@ use js_sys::{Array, Date};
 use switchyard_lab::protocol::Reply;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The minimum interval between progress reports, in milliseconds. The page re-renders for each one.
+/// The minimum interval between progress reports, in milliseconds. The page re-renders for each
+/// one.
 const PROGRESS_INTERVAL_MS: f64 = 100.0;
 
 /// Starts answering the page's requests.
 pub fn serve() {
-    // Cache the handler of the last source, so that a long history is parsed and checked once but can be drawn many times.
+    // Cache the handler of the last source, so that a long history is parsed and checked once but
+    // can be drawn many times.
     let mut cached: Option<(JsValue, Result<Handler, String>)> = None;
     scope::listen(move |message| {
         let message: Array = message.unchecked_into();

@@ -1,4 +1,6 @@
-//! The engine: the program that the web workers of the playground and the laboratory run. It contains the whole core, so the pages only need the code for what they display, and a user of both downloads it once.
+//! The engine: the program that the web workers of the playground and the laboratory run. It
+//! contains the whole core, so the pages only need the code for what they display, and a user of
+//! both downloads it once.
 
 mod scope;
 mod playground;

@@ -1,6 +1,9 @@
-//! The host's side of the interpreter of scripted policies, which is the wasm program in `web/script`.
+//! The host's side of the interpreter of scripted policies, which is the wasm program in
+//! `web/script`.
 //!
-//! Scripts are discovered while a scenario is parsed, which is synchronous. The interpreter is therefore loaded synchronously, unless [`preload`] or [`preload_if_needed`] has already fetched it. Host APIs are accessed by reflection, because the host may be Node.
+//! Scripts are discovered while a scenario is parsed, which is synchronous. The interpreter is
+//! therefore loaded synchronously, unless [`preload`] or [`preload_if_needed`] has already fetched
+//! it. Host APIs are accessed by reflection, because the host may be Node.
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
@@ -11,20 +14,23 @@ use wasm_bindgen_futures::JsFuture;
 
 thread_local! {
     static SOURCE: Cell<fn() -> JsValue> = const { Cell::new(JsValue::undefined) };
-    /// Whether a script was encountered during the dry run of [`preload_if_needed`], or `None` outside it.
+    /// Whether a script was encountered during the dry run of [`preload_if_needed`], or `None`
+    /// outside it.
     static SAW_SCRIPT: Cell<Option<bool>> = const { Cell::new(None) };
     static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
 }
 
 type Js<T = JsValue> = Result<T, JsValue>;
 
-/// Enables scripted policies in this program. `source` is called on demand and returns the interpreter's URL or bytes.
+/// Enables scripted policies in this program. `source` is called on demand and returns the
+/// interpreter's URL or bytes.
 pub fn install(source: fn() -> JsValue) {
     SOURCE.set(source);
     interpreter::install(serve);
 }
 
-/// Returns the interpreter's source for a page or worker: the URL of the file next to the worker's loader, whose name has the same hash. In a single-file figure, returns the embedded bytes.
+/// Returns the interpreter's source for a page or worker: the URL of the file next to the worker's
+/// loader, whose name has the same hash. In a single-file figure, returns the embedded bytes.
 pub fn source_beside_worker() -> JsValue {
     let global = js_sys::global();
     let from_meta_tag = || {
@@ -46,7 +52,8 @@ pub fn source_beside_worker() -> JsValue {
     })
 }
 
-/// Fetches the interpreter without blocking. If that fails, the first script retries and reports the error.
+/// Fetches the interpreter without blocking. If that fails, the first script retries and reports
+/// the error.
 pub async fn preload() {
     if LOADED.with_borrow(Option::is_none) && SOURCE.get()().as_string().is_some() {
         match fetch().await {
@@ -60,7 +67,8 @@ pub async fn preload() {
     }
 }
 
-/// Runs `read` as a dry run in which every script is an error, and calls [`preload`] if it encountered one.
+/// Runs `read` as a dry run in which every script is an error, and calls [`preload`] if it
+/// encountered one.
 pub async fn preload_if_needed(read: impl FnOnce()) {
     if LOADED.with_borrow(Option::is_none) {
         SAW_SCRIPT.set(Some(false));
@@ -78,7 +86,8 @@ fn serve(request: Request<'_>) -> Reply {
     let Some(loaded) = LOADED.take().or_else(load) else {
         return failed("the interpreter of scripts could not be loaded");
     };
-    // After a trap the interpreter's memory is in an unknown state, so drop it. The next request reloads it.
+    // After a trap the interpreter's memory is in an unknown state, so drop it. The next request
+    // reloads it.
     let Some(reply) = remote::ask(request, |message| loaded.send(message)) else {
         return failed("the script exhausted the interpreter");
     };

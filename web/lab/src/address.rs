@@ -1,4 +1,5 @@
-//! The laboratory's URL: `lab/?view=messages&consistency=causal&key=x#NAME`. The input is in the fragment, which is not sent to the server.
+//! The laboratory's URL: `lab/?view=messages&consistency=causal&key=x#NAME`. The input is in the
+//! fragment, which is not sent to the server.
 //!
 //! `embed`, `theme` and `language` are read by `static/lab/boot.js`, before the first paint.
 
@@ -60,7 +61,8 @@ impl Query {
         format!("{page}{}{}", part('?', &self.pairs()), part('#', link))
     }
 
-    /// Returns HTML that embeds the input `link` in another page: as a figure if the embed script runs, and as an iframe otherwise.
+    /// Returns HTML that embeds the input `link` in another page: as a figure if the embed script
+    /// runs, and as an iframe otherwise.
     pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
         let language_code = language.code();

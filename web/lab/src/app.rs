@@ -1,6 +1,7 @@
 //! The root component of the laboratory, which tracks the requested and the displayed view.
 //!
-//! At most one render request is in flight. Changes in the meantime, such as window resizes, are merged into one follow-up request. If a source is rejected, the last picture stays.
+//! At most one render request is in flight. Changes in the meantime, such as window resizes, are
+//! merged into one follow-up request. If a source is rejected, the last picture stays.
 
 mod location;
 mod files;
@@ -207,7 +208,8 @@ impl Component for Lab {
             let link = cx.link().clone();
             self._resizes =
                 ResizeWatcher::new(&container, move || link.send_message(Message::Resized));
-            // Measure once now, because browsers report no resizes in a hidden or off-screen iframe.
+            // Measure once now, because browsers report no resizes in a hidden or off-screen
+            // iframe.
             cx.link().send_message(Message::Resized);
         }
         if let Some(selector) = self.focus.take() {

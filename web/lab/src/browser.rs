@@ -1,4 +1,5 @@
-//! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory needs.
+//! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory
+//! needs.
 
 pub use switchyard_browser::{ResizeWatcher, copy, document, element, error_message, focus_first};
 

@@ -21,7 +21,8 @@ pub struct SelectProps {
     pub children: Html,
 }
 
-/// A drop-down list that always shows `value`. It is set by an effect, because browsers ignore the `selected` attribute once the user has chosen.
+/// A drop-down list that always shows `value`. It is set by an effect, because browsers ignore the
+/// `selected` attribute once the user has chosen.
 #[component]
 pub fn Select(props: &SelectProps) -> Html {
     let node = use_node_ref();
@@ -38,7 +39,8 @@ pub fn Select(props: &SelectProps) -> Html {
     html! { <select ref={node} id={&props.id} data-testid={&props.id} {onchange}>{ props.children.clone() }</select> }
 }
 
-/// The properties of [`Number`], a field for an integer from 1 to `max`. The browser holds the typed value and validates it on submit.
+/// The properties of [`Number`], a field for an integer from 1 to `max`. The browser holds the
+/// typed value and validates it on submit.
 #[derive(PartialEq, Properties)]
 pub struct NumberProps {
     /// The reference through which [`number_value`] reads the field.
@@ -83,7 +85,8 @@ pub fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// Renders an icon button. If `onclick` is `None` it is marked `aria-disabled`, because a `disabled` button would lose the focus.
+/// Renders an icon button. If `onclick` is `None` it is marked `aria-disabled`, because a
+/// `disabled` button would lose the focus.
 pub fn icon_button(
     id: &'static str,
     label: String,

@@ -9,7 +9,8 @@ use switchyard_diagram::Language;
 use switchyard_text::translate;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
 
-/// The default number of states to visit. `STATES_MAX` caps the user's choice, because a worker has at most 4 GB.
+/// The default number of states to visit. `STATES_MAX` caps the user's choice, because a worker has
+/// at most 4 GB.
 const STATES_DEFAULT: u64 = 1_000_000;
 const STATES_MAX: u64 = 20_000_000;
 const DEPTH_MAX: u64 = 10_000;

@@ -1,4 +1,5 @@
-//! Sampled futures: estimates the probability of a condition by continuing the run from earlier times with other seeds.
+//! Sampled futures: estimates the probability of a condition by continuing the run from earlier
+//! times with other seeds.
 
 use crate::connection::{Connection, Source};
 use crate::controls::{error_alert, worker_lost_message};

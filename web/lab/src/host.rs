@@ -1,6 +1,8 @@
-//! Messages between an embedded figure and the page around it, in the form that `static/scripts/figure.js` reads.
+//! Messages between an embedded figure and the page around it, in the form that
+//! `static/scripts/figure.js` reads.
 //!
-//! The figure reports `ready`, `height` and `error`. It has no playback, so `state` is the only command that it accepts.
+//! The figure reports `ready`, `height` and `error`. It has no playback, so `state` is the only
+//! command that it accepts.
 
 use crate::browser;
 use js_sys::{JSON, Object, Reflect};
@@ -52,7 +54,8 @@ fn post(mut message: Value) {
     if let (Ok(Some(parent)), Ok(message)) =
         (browser::window().parent(), JSON::parse(&message.to_string()))
     {
-        // Any target origin is fine: the host page supplied the input, so nothing here is secret from it.
+        // Any target origin is fine: the host page supplied the input, so nothing here is secret
+        // from it.
         let _ = parent.post_message(&message, "*");
     }
 }

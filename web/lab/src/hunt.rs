@@ -1,4 +1,5 @@
-//! The seed search: threads (web workers) try ranges of seeds in parallel until a condition comes true.
+//! The seed search: threads (web workers) try ranges of seeds in parallel until a condition comes
+//! true.
 
 mod ranges;
 

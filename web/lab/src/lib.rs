@@ -1,6 +1,7 @@
 //! The laboratory's page, `lab/` on the site.
 //!
-//! Simulating, checking and drawing all happen in web workers (`web/engine`), so this program is small and searches never block rendering.
+//! Simulating, checking and drawing all happen in web workers (`web/engine`), so this program is
+//! small and searches never block rendering.
 //!
 //! | module | job |
 //! | --- | --- |

@@ -1,4 +1,5 @@
-//! The pager of a long history or trace. A page is a time window; the worker chooses them so that each fills a picture.
+//! The pager of a long history or trace. A page is a time window; the worker chooses them so that
+//! each fills a picture.
 
 use crate::controls::{format_count, icon_button};
 use switchyard_diagram::Language;
@@ -8,7 +9,8 @@ use yew::{Callback, Event, Html, TargetCast, html};
 
 type Window = (i64, i64);
 
-/// The pages and the displayed time window. After a zoom, or around a violation, the window is not one of the pages.
+/// The pages and the displayed time window. After a zoom, or around a violation, the window is not
+/// one of the pages.
 #[derive(Clone, Copy)]
 pub struct Pager<'p> {
     /// Invariant: there are at least 2, and each begins where the one before ends.
@@ -17,7 +19,9 @@ pub struct Pager<'p> {
 }
 
 impl<'p> Pager<'p> {
-    /// Creates a pager, or returns `None` if there are fewer than two pages. A `requested` page counts as current even before it is drawn, so that no key press is lost, and even if it is drawn narrower because it holds too much.
+    /// Creates a pager, or returns `None` if there are fewer than two pages. A `requested` page
+    /// counts as current even before it is drawn, so that no key press is lost, and even if it is
+    /// drawn narrower because it holds too much.
     pub fn new(pages: &'p [Window], requested: Option<Window>, drawn: Window) -> Option<Self> {
         let window = requested.filter(|window| pages.contains(window)).unwrap_or(drawn);
         (pages.len() > 1).then_some(Self { pages, window })
@@ -63,7 +67,8 @@ impl<'p> Pager<'p> {
         }
     }
 
-    /// Renders the page number field and the two buttons. The buttons come last, one Shift+Tab from the picture.
+    /// Renders the page number field and the two buttons. The buttons come last, one Shift+Tab from
+    /// the picture.
     pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
         let (first, last) = self.numbers();
         let total = format_count(self.pages.len() as u64);

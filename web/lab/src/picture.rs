@@ -1,4 +1,5 @@
-//! An interactive drawing. Its stops are selectable items, each with a description that is reachable by keyboard, mouse, touch or a list.
+//! An interactive drawing. Its stops are selectable items, each with a description that is
+//! reachable by keyboard, mouse, touch or a list.
 
 use crate::browser;
 use std::rc::Rc;
@@ -26,7 +27,8 @@ pub struct Props {
     pub children: Html,
 }
 
-/// Renders the picture, the selected stop's description, the legend, and a list of all descriptions.
+/// Renders the picture, the selected stop's description, the legend, and a list of all
+/// descriptions.
 #[component]
 pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html {
     let node = use_node_ref();
@@ -56,7 +58,8 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         let select_target = select_target.clone();
         move |event: MouseEvent| select_target(&event)
     };
-    // Avoid `pointerover`, which also fires when the keys scroll the picture under a stationary pointer.
+    // Avoid `pointerover`, which also fires when the keys scroll the picture under a stationary
+    // pointer.
     let onpointermove = move |event: PointerEvent| select_target(&event);
     let leave = selected.setter();
     // Only a mouse clears the selection, because a touch fires `pointerleave` right after the tap.
@@ -135,7 +138,8 @@ fn target_stop(event: &Event) -> Option<usize> {
         .ok()
 }
 
-/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and down go to the nearest stop in the next row that has one.
+/// Returns the index of the stop that `key` selects. Left and right follow the stops' order; up and
+/// down go to the nearest stop in the next row that has one.
 fn stop_after_key(stops: &[Stop], from: Option<usize>, key: &str) -> Option<usize> {
     let last = stops.len().checked_sub(1)?;
     let nearest_in_next_row = |from: usize, is_in_direction: fn(&usize, &usize) -> bool| {

@@ -1,6 +1,8 @@
 //! The protocol between the page and its web workers.
 //!
-//! A message to a worker is an array of a [`Request`] as JSON and the source that it applies to (a built-in example's name, a link or a file's text). Requests are self-contained, so a worker can be terminated and replaced at any time. A reply is JSON.
+//! A message to a worker is an array of a [`Request`] as JSON and the source that it applies to (a
+//! built-in example's name, a link or a file's text). Requests are self-contained, so a worker can
+//! be terminated and replaced at any time. A reply is JSON.
 
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -14,7 +16,8 @@ pub enum Request {
     Show(DrawOptions),
     /// A request for the picture as an SVG file, answered by [`Reply::Figure`].
     Figure(DrawOptions),
-    /// A search for the lowest seed under which the condition becomes true, answered by [`Reply::Hunted`].
+    /// A search for the lowest seed under which the condition becomes true, answered by
+    /// [`Reply::Hunted`].
     Hunt {
         /// The condition, as an English sentence.
         condition: String,
@@ -77,7 +80,8 @@ pub enum Reply {
     Futures(Drawing),
     /// The error message for a request that failed.
     Refused(String),
-    /// The browser's error message for a worker that failed to load or has crashed. The page creates this reply itself.
+    /// The browser's error message for a worker that failed to load or has crashed. The page
+    /// creates this reply itself.
     Lost(String),
 }
 
@@ -129,13 +133,15 @@ pub struct RenderedSource {
     pub story: Option<Caption>,
     /// The picture, or `None` if there is nothing to draw.
     pub drawing: Option<Drawing>,
-    /// Consecutive time windows that cover the whole view. Empty if the drawing already shows all of it.
+    /// Consecutive time windows that cover the whole view. Empty if the drawing already shows all
+    /// of it.
     pub pages: Vec<(i64, i64)>,
     /// The views that have something to show.
     pub views: Vec<View>,
     /// The view of the drawing.
     pub view: Option<View>,
-    /// The history's first keys, starting with the one that violates the model. Empty if the picture shows all keys.
+    /// The history's first keys, starting with the one that violates the model. Empty if the
+    /// picture shows all keys.
     pub keys: Vec<String>,
     /// The key of the model that the history was checked against, or `None` if there is no history.
     pub consistency: Option<String>,

@@ -1,6 +1,8 @@
-//! Conversion between JavaScript values and the core's types: scenarios, inputs, times and options in, plain objects out.
+//! Conversion between JavaScript values and the core's types: scenarios, inputs, times and options
+//! in, plain objects out.
 //!
-//! 64-bit integers are converted to JavaScript numbers, which are exact below 2^53. A run's counters stay far below that, and a larger seed is rejected.
+//! 64-bit integers are converted to JavaScript numbers, which are exact below 2^53. A run's
+//! counters stay far below that, and a larger seed is rejected.
 
 use crate::error::{Thrown, remember_seed};
 use js_sys::JSON;
@@ -38,7 +40,8 @@ pub struct Options {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Limits {
-    /// The maximum number of events, 10 million by default. A run stops after the step that reaches this number, or after eight times as many steps, since some steps emit no event.
+    /// The maximum number of events, 10 million by default. A run stops after the step that reaches
+    /// this number, or after eight times as many steps, since some steps emit no event.
     pub max_events: Option<u64>,
 }
 
@@ -48,7 +51,9 @@ const EVENTS_DEFAULT: u64 = 10_000_000;
 const STEPS_PER_EVENT: u64 = 8;
 
 impl Limits {
-    /// Calls `advance` until it reaches its target or a limit is hit, and returns whether it reached the target. `advance` takes a number of steps, and returns whether it has arrived and the total number of events, which starts at `events_before`.
+    /// Calls `advance` until it reaches its target or a limit is hit, and returns whether it
+    /// reached the target. `advance` takes a number of steps, and returns whether it has arrived
+    /// and the total number of events, which starts at `events_before`.
     pub fn run_within(
         self,
         events_before: u64,
@@ -71,7 +76,8 @@ impl Limits {
     }
 }
 
-/// Converts `data` to plain JavaScript values: absent values become `null`, maps become objects, and times become seconds.
+/// Converts `data` to plain JavaScript values: absent values become `null`, maps become objects,
+/// and times become seconds.
 ///
 /// # Errors
 /// Returns an error if JavaScript cannot represent a number exactly.
@@ -81,7 +87,8 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
     converted.map_err(|error| Thrown::argument(&error.to_string()))
 }
 
-/// Parses an options object, or returns the defaults for `undefined` and `null`. Uses the core's parser, which rejects unknown fields.
+/// Parses an options object, or returns the defaults for `undefined` and `null`. Uses the core's
+/// parser, which rejects unknown fields.
 ///
 /// # Errors
 /// Returns an error if a field is unknown or has the wrong type.
@@ -111,7 +118,8 @@ pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
     parsed.map_err(|error| Thrown::argument(&error.to_string()))
 }
 
-/// Returns a string unchanged or an object as JSON, and whether `argument` was a string. The core parses both and locates errors in them.
+/// Returns a string unchanged or an object as JSON, and whether `argument` was a string. The core
+/// parses both and locates errors in them.
 fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
     if let Some(text) = argument.as_string() {
         return Ok((text, true));
@@ -141,7 +149,8 @@ pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
     from_text(&text).map_err(|error| locate_if_text(error, is_text).into())
 }
 
-/// Parses a scenario from a built-in's name, YAML or JSON text, an object, or a link, and applies `options`.
+/// Parses a scenario from a built-in's name, YAML or JSON text, an object, or a link, and applies
+/// `options`.
 ///
 /// # Errors
 /// Returns an error for the first problem in the scenario.
@@ -179,7 +188,8 @@ fn note_seed(seed: u64) -> Result<(), Thrown> {
     Ok(())
 }
 
-/// Creates a session at its start, or at a link's position. If a link's run differs in this version, also returns a message about where it diverges.
+/// Creates a session at its start, or at a link's position. If a link's run differs in this
+/// version, also returns a message about where it diverges.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`scenario`].
@@ -197,7 +207,8 @@ pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option
     }
 }
 
-/// Returns the text of the built-in scenario named `text`, or `None` if `text` does not look like a name. An unknown name is an error.
+/// Returns the text of the built-in scenario named `text`, or `None` if `text` does not look like a
+/// name. An unknown name is an error.
 fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
     let looks_like_name =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');

@@ -85,7 +85,8 @@ impl From<Rejected> for Thrown {
     }
 }
 
-/// Records `call` for panic reports. The first call also installs the panic hook and the script interpreter.
+/// Records `call` for panic reports. The first call also installs the panic hook and the script
+/// interpreter.
 ///
 /// # Errors
 /// Returns an error if the module has panicked before.
@@ -114,7 +115,8 @@ pub fn remember_seed(seed: u64) {
     SEED.set(seed);
 }
 
-/// Installs a panic hook that throws a `BrokenError` with the version, seed and recent calls needed to reproduce the panic.
+/// Installs a panic hook that throws a `BrokenError` with the version, seed and recent calls needed
+/// to reproduce the panic.
 fn throw_panics() {
     std::panic::set_hook(Box::new(|info| {
         POISONED.set(true);

@@ -32,7 +32,8 @@ struct Outcome<'a> {
     notes: Vec<Note>,
 }
 
-/// [`Options`] and [`Limits`] in one object. `#[serde(flatten)]` is avoided, because unknown fields would go unnoticed.
+/// [`Options`] and [`Limits`] in one object. `#[serde(flatten)]` is avoided, because unknown fields
+/// would go unnoticed.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 struct RunOptions {
@@ -62,7 +63,8 @@ pub fn report(
     to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
 }
 
-/// Runs a scenario to its end without keeping its history. This is several times as fast as a session, and suits sweeps.
+/// Runs a scenario to its end without keeping its history. This is several times as fast as a
+/// session, and suits sweeps.
 ///
 /// Returns the metrics, the workers, the scenario's expectations, and whether the run has ended.
 ///
@@ -113,7 +115,8 @@ pub fn scenario(
     to_js(&convert::scenario(&source, &options(&given)?)?)
 }
 
-/// Solves textbook exercises, and returns one answer per case, in order. A case that cannot be solved yields `{ error: { path, message } }` and does not affect the others.
+/// Solves textbook exercises, and returns one answer per case, in order. A case that cannot be
+/// solved yields `{ error: { path, message } }` and does not affect the others.
 #[wasm_bindgen(unchecked_return_type = "Answer[]")]
 pub fn solve(
     #[wasm_bindgen(
@@ -131,7 +134,8 @@ pub fn solve(
         .map_err(|_| Thrown::argument("the answers are no JSON"))
 }
 
-/// Triggers a panic, to test a page's error handling. Throws a `BrokenError`, as do later calls to the simulation.
+/// Triggers a panic, to test a page's error handling. Throws a `BrokenError`, as do later calls to
+/// the simulation.
 #[wasm_bindgen(js_name = breakOnPurpose)]
 pub fn break_on_purpose() -> Result<(), Thrown> {
     record_call("breakOnPurpose".to_owned())?;

@@ -1,6 +1,10 @@
-//! The simulation as an ES module, for scripts in pages and in Node: scenarios in, plain objects out.
+//! The simulation as an ES module, for scripts in pages and in Node: scenarios in, plain objects
+//! out.
 //!
-//! [`session::Session`] wraps the core's session with JavaScript names, and free functions cover what needs no session. Results are converted by serde-wasm-bindgen to the same objects as the core's JSON, with times in seconds. Failures are thrown as an `Error` with a location. A test generates `types.d.ts` from the core's types, and wasm-bindgen includes it in its declarations.
+//! [`session::Session`] wraps the core's session with JavaScript names, and free functions cover
+//! what needs no session. Results are converted by serde-wasm-bindgen to the same objects as the
+//! core's JSON, with times in seconds. Failures are thrown as an `Error` with a location. A test
+//! generates `types.d.ts` from the core's types, and wasm-bindgen includes it in its declarations.
 //!
 //! | module | purpose |
 //! | --- | --- |
@@ -29,7 +33,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &'static str = include_str!("../types.d.ts");
 
-/// Returns the simulator's version, such as `0.1.0`. Runs of one version are bit-identical on every platform.
+/// Returns the simulator's version, such as `0.1.0`. Runs of one version are bit-identical on every
+/// platform.
 #[wasm_bindgen]
 pub fn version() -> String {
     env!("CARGO_PKG_VERSION").to_owned()

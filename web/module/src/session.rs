@@ -14,8 +14,8 @@ use switchyard::session::{self, BranchId};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// A run of a scenario: it goes forward and back, takes input, and branches. The same scenario, seed and inputs give the
-/// same events everywhere, to the last bit.
+/// A run of a scenario: it goes forward and back, takes input, and branches. The same scenario,
+/// seed and inputs give the same events everywhere, to the last bit.
 ///
 /// Times are seconds since the start of the run. Events have numbers, counted from 0.
 #[wasm_bindgen]
@@ -24,7 +24,8 @@ pub struct Session {
     departure: Option<String>,
 }
 
-/// A branch of a session's timeline. Acting in the past creates a new branch and preserves the old one.
+/// A branch of a session's timeline. Acting in the past creates a new branch and preserves the old
+/// one.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Branch {
@@ -113,13 +114,15 @@ impl Session {
         self.inner.fingerprint().to_string()
     }
 
-    /// A message about where the run diverges, if it was opened from a link and differs in this version.
+    /// A message about where the run diverges, if it was opened from a link and differs in this
+    /// version.
     #[wasm_bindgen(getter)]
     pub fn departure(&self) -> Option<String> {
         self.departure.clone()
     }
 
-    /// Advances to the next event. Events that immediately cause one another happen in the same step.
+    /// Advances to the next event. Events that immediately cause one another happen in the same
+    /// step.
     ///
     /// Returns the events that happened, or an empty array if none are left.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
@@ -141,7 +144,8 @@ impl Session {
         self.events_between(self.next(), before)
     }
 
-    /// Seeks forward or back to the time `to`. Afterwards every event due at or before that time has happened.
+    /// Seeks forward or back to the time `to`. Afterwards every event due at or before that time
+    /// has happened.
     ///
     /// Returns true if the time was reached, and false if a limit was hit first.
     pub fn seek(
@@ -162,7 +166,8 @@ impl Session {
 
     /// Goes to the end of the run. A run without an end stops at the limit.
     ///
-    /// Returns the metrics, the workers, the scenario's expectations, and whether the run has ended.
+    /// Returns the metrics, the workers, the scenario's expectations, and whether the run has
+    /// ended.
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
     pub fn run(
         &mut self,
@@ -178,7 +183,8 @@ impl Session {
         self.report()
     }
 
-    /// Applies an input, such as `"crash: w1"` or `{ crash: "leader" }`, at the next microsecond. Acting in the past creates a new branch and switches to it.
+    /// Applies an input, such as `"crash: w1"` or `{ crash: "leader" }`, at the next microsecond.
+    /// Acting in the past creates a new branch and switches to it.
     ///
     /// Returns the events that the input caused immediately.
     ///
@@ -196,14 +202,16 @@ impl Session {
         self.events_between(first.0, self.next())
     }
 
-    /// Returns the current state: the leader, the running and waiting tasks, the messages in flight, and the metrics.
+    /// Returns the current state: the leader, the running and waiting tasks, the messages in
+    /// flight, and the metrics.
     #[wasm_bindgen(unchecked_return_type = "View")]
     pub fn view(&self) -> Result<JsValue, Thrown> {
         record_call("view".to_owned())?;
         to_js(&self.inner.view())
     }
 
-    /// Returns this branch's events up to now, oldest first. Long runs retain the newest 200,000 events.
+    /// Returns this branch's events up to now, oldest first. Long runs retain the newest 200,000
+    /// events.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
     pub fn trace(
         &self,
@@ -218,7 +226,8 @@ impl Session {
         self.events_between(since.unwrap_or_default() as u64, self.next())
     }
 
-    /// Returns the bars of this branch's Gantt chart, ordered by start time, including those already simulated beyond `now`.
+    /// Returns the bars of this branch's Gantt chart, ordered by start time, including those
+    /// already simulated beyond `now`.
     #[wasm_bindgen(unchecked_return_type = "Span[]")]
     pub fn spans(&self) -> Result<JsValue, Thrown> {
         record_call("spans".to_owned())?;
@@ -244,7 +253,8 @@ impl Session {
         self.inner.task(TaskId(id)).map_or(Ok(JsValue::UNDEFINED), |task| to_js(&task))
     }
 
-    /// Returns an event's chain of causes back to the workload, an input or the start, or `undefined` if the event is unknown.
+    /// Returns an event's chain of causes back to the workload, an input or the start, or
+    /// `undefined` if the event is unknown.
     #[wasm_bindgen(unchecked_return_type = "Chain | undefined")]
     pub fn why(
         &self,
@@ -256,7 +266,8 @@ impl Session {
             .map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
     }
 
-    /// Returns how the kube-scheduler's rules reached the placement that `event` reports, or `undefined` for other events.
+    /// Returns how the kube-scheduler's rules reached the placement that `event` reports, or
+    /// `undefined` for other events.
     #[wasm_bindgen(unchecked_return_type = "FunnelView | undefined")]
     pub fn funnel(
         &self,
@@ -267,7 +278,8 @@ impl Session {
         self.inner.funnel(Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |funnel| to_js(&funnel))
     }
 
-    /// Returns the scenario with this branch's manual inputs added to its script, so that a new session reproduces the run.
+    /// Returns the scenario with this branch's manual inputs added to its script, so that a new
+    /// session reproduces the run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, Thrown> {
         record_call("scenario".to_owned())?;
@@ -287,7 +299,8 @@ impl Session {
         to_js(&self.inner.inputs())
     }
 
-    /// Returns a link to the current time with all branches, as the part after `#` in the playground's URL.
+    /// Returns a link to the current time with all branches, as the part after `#` in the
+    /// playground's URL.
     pub fn link(&self) -> Result<String, Thrown> {
         record_call("link".to_owned())?;
         Ok(RunLink::from_session(&self.inner).encode())
@@ -319,7 +332,8 @@ impl Session {
         Ok(self.inner.fork().0)
     }
 
-    /// Switches to `branch`, at the current time or, if earlier, at the end of its simulated part. Returns false if there is no such branch.
+    /// Switches to `branch`, at the current time or, if earlier, at the end of its simulated part.
+    /// Returns false if there is no such branch.
     #[wasm_bindgen(js_name = switchTo)]
     pub fn switch_to(
         &mut self,

@@ -1,4 +1,5 @@
-//! A teacher's tools: homework sheets, and the completion codes of a class. The guide's pages are built on them.
+//! A teacher's tools: homework sheets, and the completion codes of a class. The guide's pages are
+//! built on them.
 
 use crate::convert::{options, to_js};
 use crate::error::{Thrown, record_call};
@@ -62,7 +63,8 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<ClassReport>();
 }
 
-/// Generates a sheet and worked answers for each student, with different numbers of the same difficulty.
+/// Generates a sheet and worked answers for each student, with different numbers of the same
+/// difficulty.
 ///
 /// @throws {TypeError} The table or the options are invalid.
 #[wasm_bindgen(unchecked_return_type = "HomeworkPages")]

@@ -1,6 +1,9 @@
 //! Generates the TypeScript declarations of all input and output types from their JSON Schemas.
 //!
-//! Outputs use the serialisation schema, which lists the fields that are always present. Inputs use the deserialisation schema, which lists those that may be omitted. The schemas include doc comments and the policies' parameters. `BLESS=1 cargo test -p switchyard-module` regenerates `types.d.ts`; review the diff afterwards.
+//! Outputs use the serialisation schema, which lists the fields that are always present. Inputs use
+//! the deserialisation schema, which lists those that may be omitted. The schemas include doc
+//! comments and the policies' parameters. `BLESS=1 cargo test -p switchyard-module` regenerates
+//! `types.d.ts`; review the diff afterwards.
 
 use crate::convert::{Limits, Options};
 use schemars::JsonSchema;
@@ -165,7 +168,8 @@ struct Writer {
 }
 
 impl Writer {
-    /// Formats a type alias's body. A union gets one line per alternative if any is documented or there are more than three.
+    /// Formats a type alias's body. A union gets one line per alternative if any is documented or
+    /// there are more than three.
     fn variants(&self, schema: &Value) -> String {
         let alternatives = ["oneOf", "anyOf"].iter().find_map(|key| schema.get(key)?.as_array());
         let has_no_properties = schema.get("properties").is_none();

@@ -1,8 +1,10 @@
 //! Renders the pictures of scenarios to SVG files, for inspection during development.
 //!
-//! `cargo run -p switchyard-picture --example pictures -- FOLDER 1344x560,358x460 [dark] [zh] NAME[@SECONDS]...`
+//! `cargo run -p switchyard-picture --example pictures -- FOLDER 1344x560,358x460 [dark] [zh]
+//! NAME[@SECONDS]...`
 //!
-//! `NAME` is a built-in scenario, the key of a `PictureKind`, or a scenario file. By default the picture shows the state at 60 % of the run.
+//! `NAME` is a built-in scenario, the key of a `PictureKind`, or a scenario file. By default the
+//! picture shows the state at 60 % of the run.
 
 use std::{env, error::Error, fs, path::Path};
 use switchyard_diagram::svg::{Colour, ColourScheme, SvgBuilder, TextStyle};

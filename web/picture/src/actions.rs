@@ -1,11 +1,15 @@
-//! The table of user commands ("verbs"), with the label, keyboard shortcuts and group of each. The toolbar, inspector, keyboard handler, help sheet and guide are generated from this table; the web page implements each verb.
+//! The table of user commands ("verbs"), with the label, keyboard shortcuts and group of each. The
+//! toolbar, inspector, keyboard handler, help sheet and guide are generated from this table; the
+//! web page implements each verb.
 
 use crate::text::Text;
 
-/// Defines [`Verb`] and [`ACTIONS`]. Each line holds a variant name, a string identifier, a label, a group and keyboard shortcuts.
+/// Defines [`Verb`] and [`ACTIONS`]. Each line holds a variant name, a string identifier, a label,
+/// a group and keyboard shortcuts.
 macro_rules! verbs {
     ($($verb:ident $key:literal $label:ident $group:ident $keys:expr;)*) => {
-        /// The identifier of an [`Action`]. The web page matches on it exhaustively, so a verb without an implementation does not compile.
+        /// The identifier of an [`Action`]. The web page matches on it exhaustively, so a verb
+        /// without an implementation does not compile.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Verb {
             $(#[doc = $key] $verb,)*
@@ -126,7 +130,8 @@ pub struct Action {
     pub key: &'static str,
     /// The label shown to the user.
     pub label: Text,
-    /// The keyboard shortcuts. Each is a `KeyboardEvent.key` value, prefixed with `Shift+` or `Ctrl+` where the modifier matters.
+    /// The keyboard shortcuts. Each is a `KeyboardEvent.key` value, prefixed with `Shift+` or
+    /// `Ctrl+` where the modifier matters.
     pub keys: &'static [&'static str],
     /// The group under which the action is listed.
     pub group: Group,

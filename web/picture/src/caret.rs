@@ -1,4 +1,5 @@
-//! Finds the YAML field that contains the editor's caret. The text may be incomplete, so it is scanned rather than parsed.
+//! Finds the YAML field that contains the editor's caret. The text may be incomplete, so it is
+//! scanned rather than parsed.
 
 /// A construct that encloses the scan position: a key with its column, or a bracket.
 #[derive(Clone, Copy)]
@@ -7,7 +8,8 @@ enum Open<'a> {
     Bracket,
 }
 
-/// Returns the path of the field at `caret` without list indices, such as `nodes.cpu`, or an empty string outside all fields. `caret` counts UTF-16 code units, as browsers do.
+/// Returns the path of the field at `caret` without list indices, such as `nodes.cpu`, or an empty
+/// string outside all fields. `caret` counts UTF-16 code units, as browsers do.
 pub fn field_at(text: &str, caret: usize) -> String {
     let byte_offset = text
         .char_indices()

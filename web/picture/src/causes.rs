@@ -1,6 +1,9 @@
-//! Selects the few events that explain a safety violation: those that broke the protocol's assumptions, and those that turned this into damage.
+//! Selects the few events that explain a safety violation: those that broke the protocol's
+//! assumptions, and those that turned this into damage.
 //!
-//! The causal chain of a violation follows messages, so it misses causes such as a disk that falsely confirms writes or a fast clock. The explanation therefore uses the last event of each relevant kind.
+//! The causal chain of a violation follows messages, so it misses causes such as a disk that
+//! falsely confirms writes or a fast clock. The explanation therefore uses the last event of each
+//! relevant kind.
 
 use switchyard::consensus::raft::Why;
 use switchyard::consensus::{Milestone, Role};
@@ -10,7 +13,8 @@ use switchyard::trace::{DiskEvent, EventKind, Trace};
 /// The maximum number of steps in an explanation, including the violation itself.
 const STEPS_MAX: usize = 6;
 
-/// Returns the events that explain the violation at `violation_seq`, in chronological order and ending with the violation. Returns `None` if that event is not a violation.
+/// Returns the events that explain the violation at `violation_seq`, in chronological order and
+/// ending with the violation. Returns `None` if that event is not a violation.
 pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> {
     let EventKind::Broken { violation } = trace.get(violation_seq)?.kind else { return None };
     let commits = |kind: &EventKind| {

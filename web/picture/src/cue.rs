@@ -1,6 +1,9 @@
-//! Cues for presentation mode: the decisive points of a run, in order, and the questions that the audience is asked before them.
+//! Cues for presentation mode: the decisive points of a run, in order, and the questions that the
+//! audience is asked before them.
 //!
-//! Cues are derived from the trace event by event, including events after the playhead. A question is placed at the time from which its answer is uncertain, so a crash triggered by the user raises the same question as a scripted one.
+//! Cues are derived from the trace event by event, including events after the playhead. A question
+//! is placed at the time from which its answer is uncertain, so a crash triggered by the user
+//! raises the same question as a scripted one.
 
 use crate::timeline::{MarkKind, mark_of};
 use std::rc::Rc;
@@ -29,7 +32,8 @@ pub enum CueTopic {
     Leader(Seq),
     /// The question of whether the node that becomes a candidate in this event wins the election.
     Vote(Seq),
-    /// The question of what happens to the tasks on the worker that crashes or pauses in this event.
+    /// The question of what happens to the tasks on the worker that crashes or pauses in this
+    /// event.
     Tasks(Seq),
     /// The question of whether the protocol's invariants hold.
     Invariants,
@@ -46,7 +50,8 @@ pub enum CueTopic {
 /// The cues of one branch of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cues {
-    /// The version of the branch from which the cues were derived; see [`switchyard::session::Session::revision`].
+    /// The version of the branch from which the cues were derived; see
+    /// [`switchyard::session::Session::revision`].
     edition: u64,
     next: Seq,
     /// The cues, always sorted by time.
@@ -63,7 +68,8 @@ pub struct Cues {
 /// The maximum number of tasks in a run for which every scheduling choice gets a question.
 const EXERCISE_TASKS_MAX: usize = 24;
 
-/// Returns whether `scenario` is a textbook scheduling exercise, with only a few explicitly listed tasks.
+/// Returns whether `scenario` is a textbook scheduling exercise, with only a few explicitly listed
+/// tasks.
 pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     let tasks = scenario.workload.iter().map(|source| source.tasks.len());
     let all_listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
@@ -194,7 +200,8 @@ impl Cues {
     }
 }
 
-/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long interval is played. `second` is the simulated time per real second.
+/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long
+/// interval is played. `second` is the simulated time per real second.
 pub fn playback_start(from: Time, to: Time, second: Duration) -> Time {
     const WATCHED_SECONDS_MAX: u64 = 8;
     const LEAD_IN_SECONDS: u64 = 3;

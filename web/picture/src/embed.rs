@@ -1,6 +1,10 @@
-//! The playground embedded in another page: its URL parameters, and its exchange with the host page.
+//! The playground embedded in another page: its URL parameters, and its exchange with the host
+//! page.
 //!
-//! The URL of `embed/` carries the options in its query string, or in its fragment if they are long or should not reach the server. The host page sends commands and receives events ([`host_messages`]). Options and commands are untrusted input: they can only do what a visitor could do anyway, their size is bounded, and they never become markup.
+//! The URL of `embed/` carries the options in its query string, or in its fragment if they are long
+//! or should not reach the server. The host page sends commands and receives events
+//! ([`host_messages`]). Options and commands are untrusted input: they can only do what a visitor
+//! could do anyway, their size is bounded, and they never become markup.
 
 pub mod host_messages;
 pub mod snippet;
@@ -32,7 +36,8 @@ const EXERCISE_SCREEN_HEIGHT: u32 = 600;
 pub struct EmbedOptions {
     /// The views and controls to show.
     pub embed: EmbedLayout,
-    /// The scenario to run: a built-in key, scenario text, or the text of a share link. Empty selects the default scenario.
+    /// The scenario to run: a built-in key, scenario text, or the text of a share link. Empty
+    /// selects the default scenario.
     pub scenario: String,
     /// The exercise to show: a built-in key, a link, or the text of an exercise file.
     pub exercise: Option<String>,
@@ -139,7 +144,8 @@ impl EmbedOptions {
         })
     }
 
-    /// Returns the URL parameters for these options, omitting defaults. This is the inverse of [`EmbedOptions::read`].
+    /// Returns the URL parameters for these options, omitting defaults. This is the inverse of
+    /// [`EmbedOptions::read`].
     pub fn params(&self) -> Vec<(&'static str, String)> {
         let stage = match self.embed {
             EmbedLayout { main_only: true, .. } => "main",
@@ -174,7 +180,8 @@ impl EmbedOptions {
         params.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
     }
 
-    /// Returns the figure's preferred height at `width`, in CSS pixels. On a phone the exercise is below the figure, and `exercise_height` is its measured height, if it has been rendered.
+    /// Returns the figure's preferred height at `width`, in CSS pixels. On a phone the exercise is
+    /// below the figure, and `exercise_height` is its measured height, if it has been rendered.
     pub fn height(
         &self,
         width: f64,

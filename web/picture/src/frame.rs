@@ -1,6 +1,8 @@
-//! A frame is an immutable snapshot of a run at one time, which the player passes to all UI components.
+//! A frame is an immutable snapshot of a run at one time, which the player passes to all UI
+//! components.
 //!
-//! Frames are compared by identity, so a component that receives the frame it already has does not render again.
+//! Frames are compared by identity, so a component that receives the frame it already has does not
+//! render again.
 
 use crate::cue::Cues;
 use crate::race::LaneState;
@@ -21,7 +23,8 @@ use switchyard::view::{
     ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView,
 };
 
-/// The stage (the animated diagram of the cluster) that a frame belongs to, when several are shown side by side.
+/// The stage (the animated diagram of the cluster) that a frame belongs to, when several are shown
+/// side by side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageSide {
     /// The stage of the current branch of the run.
@@ -59,7 +62,8 @@ pub struct FrameData {
     pub playing: bool,
     /// The effective playback speed.
     pub speed: Speed,
-    /// The speed that the user chose. The effective speed is lower around an election and higher while little happens.
+    /// The speed that the user chose. The effective speed is lower around an election and higher
+    /// while little happens.
     pub chosen_speed: Speed,
     /// Whether the computer cannot keep up with `speed`.
     pub is_behind: bool,
@@ -67,7 +71,8 @@ pub struct FrameData {
     pub known_until: Time,
     /// The time at the right end of the timeline.
     pub timeline_end: Time,
-    /// The version of the current branch's history. It changes whenever the history is altered other than by appending.
+    /// The version of the current branch's history. It changes whenever the history is altered
+    /// other than by appending.
     pub edition: u64,
     /// The user actions that undo and redo would apply to, in that order.
     pub undo_redo: [Option<Deed>; 2],
@@ -83,7 +88,8 @@ pub struct FrameData {
     pub branches: Vec<BranchView>,
     /// The event density and marks for the timeline slider.
     pub timeline: Timeline,
-    /// The state of each competitor in a policy race, at a time that all of them have reached. `None` if there is no race.
+    /// The state of each competitor in a policy race, at a time that all of them have reached.
+    /// `None` if there is no race.
     pub race_lanes: Option<Rc<[LaneState]>>,
     /// One frame, at the same time, for each protocol that the scenario compares.
     pub protocol_frames: Vec<Frame>,
@@ -93,7 +99,8 @@ pub struct FrameData {
     pub is_looking_ahead: bool,
     /// The last frame of this run, once it has been simulated ahead.
     pub final_frame: Option<Frame>,
-    /// The last frame of the run before the user changed its main parameter, as long as that is the only difference between the runs.
+    /// The last frame of the run before the user changed its main parameter, as long as that is the
+    /// only difference between the runs.
     pub baseline: Option<Frame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
@@ -126,7 +133,8 @@ impl FrameData {
 pub struct ComparedBranch {
     /// The frame of the compared branch.
     pub frame: Frame,
-    /// The first input in which the branches differ: that of the current branch, then that of the compared one.
+    /// The first input in which the branches differ: that of the current branch, then that of the
+    /// compared one.
     pub inputs: [Option<Step>; 2],
     /// The point at which the branches diverge, if known.
     pub branch_point: Option<BranchPoint>,
@@ -199,7 +207,8 @@ impl Frame {
             .unwrap_or_else(|| self.session().task_name(id))
     }
 
-    /// Returns the name that the scenario gives to a task whose simulated arrival is after the playhead.
+    /// Returns the name that the scenario gives to a task whose simulated arrival is after the
+    /// playhead.
     fn future_task_name(&self, id: TaskId) -> Option<String> {
         let (class, at, earlier_count) = self.timeline.arrival(id)?;
         let session = self.session();
@@ -241,7 +250,8 @@ impl Frame {
         self.view.classes.get(id.index()).map_or_else(|| id.to_string(), translated_name)
     }
 
-    /// Returns whether the playhead is at the end of the run, and of all compared protocols and race competitors.
+    /// Returns whether the playhead is at the end of the run, and of all compared protocols and
+    /// race competitors.
     pub fn at_end(&self) -> bool {
         self.view.over
             && self.protocol_frames.iter().all(|lane| lane.view.over)

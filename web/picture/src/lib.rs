@@ -1,6 +1,9 @@
-//! The content of the web playground as plain data: texts, formatted numbers, frames, layouts and static figures.
+//! The content of the web playground as plain data: texts, formatted numbers, frames, layouts and
+//! static figures.
 //!
-//! This crate must not depend on Yew or a browser. Each picture is laid out once, here. The live page renders the layout as components, and [`still`] writes it as SVG for embeds, lessons and tests.
+//! This crate must not depend on Yew or a browser. Each picture is laid out once, here. The live
+//! page renders the layout as components, and [`still`] writes it as SVG for embeds, lessons and
+//! tests.
 //!
 //! # Modules
 //!

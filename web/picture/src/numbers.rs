@@ -1,4 +1,5 @@
-//! Number formatting. Digits are produced by integer arithmetic, which keeps the code small and the last digit predictable.
+//! Number formatting. Digits are produced by integer arithmetic, which keeps the code small and the
+//! last digit predictable.
 
 use switchyard::clock::{Duration, SECOND, Time};
 
@@ -17,7 +18,8 @@ pub fn format_time(at: Time) -> String {
     }
 }
 
-/// Formats a duration with about three significant digits and a unit: `213 ms`, `1.24 s`, `3 min 20 s`.
+/// Formats a duration with about three significant digits and a unit: `213 ms`, `1.24 s`,
+/// `3 min 20 s`.
 pub fn format_duration(span: Duration) -> String {
     let micros = span.0;
     match micros {
@@ -46,7 +48,8 @@ pub fn format_bytes(count: usize) -> String {
     }
 }
 
-/// Formats a rate in a unit that puts a nonzero digit before the decimal point, if possible: `3.8 /s`, `9.5 /h`.
+/// Formats a rate in a unit that puts a nonzero digit before the decimal point, if possible:
+/// `3.8 /s`, `9.5 /h`.
 pub fn format_rate(per_second: f64) -> String {
     let (value, unit) = match per_second {
         0.0 => (0.0, "/s"),
@@ -83,7 +86,8 @@ pub fn format_trimmed(value: f64, digits: u32) -> String {
     }
 }
 
-/// Formats the number that a policy script returned as a score or queue key, with up to 3 decimal places, or 6 if its magnitude is below 1.
+/// Formats the number that a policy script returned as a score or queue key, with up to 3 decimal
+/// places, or 6 if its magnitude is below 1.
 pub fn format_script_score(score: i64) -> String {
     match switchyard::script::number(score) {
         number if number.abs() < 1e12 => {

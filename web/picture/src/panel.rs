@@ -1,15 +1,20 @@
 //! The table of panels.
 //!
-//! A panel consists of a file in `web/src/panels/` with a function `panel(&Scene) -> Html`, a line in [`panels!`](crate::panels), and its texts. The tab bar, the command palette, share links and the `views` option of an embed are generated from the table.
+//! A panel consists of a file in `web/src/panels/` with a function `panel(&Scene) -> Html`, a line
+//! in [`panels!`](crate::panels), and its texts. The tab bar, the command palette, share links and
+//! the `views` option of an embed are generated from the table.
 
 use crate::frame::Frame;
 use crate::still::Kind;
 use crate::text::Text;
 use switchyard::session::Session;
 
-/// Passes the table of panels to the macro `$make`. This crate generates [`Tab`] from it, and the web page generates the `match` that renders a panel.
+/// Passes the table of panels to the macro `$make`. This crate generates [`Tab`] from it, and the
+/// web page generates the `match` that renders a panel.
 ///
-/// The lines are in tab order. Each has the variant name, which is also the name of its label in [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the kind of static figure that substitutes for it.
+/// The lines are in tab order. Each has the variant name, which is also the name of its label in
+/// [`Text`]; a string key; the module; a predicate for the runs that the panel applies to; and the
+/// kind of static figure that substitutes for it.
 #[macro_export]
 macro_rules! panels {
     ($make:ident) => {
@@ -79,10 +84,12 @@ impl Default for Tab {
     }
 }
 
-/// Returns the tab with which to open a run. The `open` tab is kept unless it has nothing to show or another tab suits the run's topic better.
+/// Returns the tab with which to open a run. The `open` tab is kept unless it has nothing to show
+/// or another tab suits the run's topic better.
 pub fn initial_tab(open: Tab, session: &Session) -> Tab {
     let view = session.view();
-    // A consensus-only run has nothing to show in the task charts, and a run without a replicated control plane has no log.
+    // A consensus-only run has nothing to show in the task charts, and a run without a replicated
+    // control plane has no log.
     let replicated = !view.control.is_empty();
     let has_workers = !view.workers.is_empty();
     let runs_services = !view.services.is_empty();

@@ -1,4 +1,5 @@
-//! Drawing helpers that give all pictures a consistent look. A dashed outline marks something pending, and hatching marks waste.
+//! Drawing helpers that give all pictures a consistent look. A dashed outline marks something
+//! pending, and hatching marks waste.
 
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
@@ -32,7 +33,8 @@ pub fn text_width(style: TextStyle, text: &str) -> f64 {
     Font { size: style.size, bold: style.bold }.width(text)
 }
 
-/// Draws `text` within `max_width`. Text that is too wide is first made smaller, then loses its trailing parenthetical, and is truncated only as a last resort.
+/// Draws `text` within `max_width`. Text that is too wide is first made smaller, then loses its
+/// trailing parenthetical, and is truncated only as a last resort.
 pub fn label(
     svg: &mut SvgBuilder,
     (x, y): (f64, f64),
@@ -103,7 +105,8 @@ pub fn pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str
     area
 }
 
-/// Draws a picture's main metric in large type, with its name above and a note below. The height is 76 pixels, or 54 without a note.
+/// Draws a picture's main metric in large type, with its name above and a note below. The height is
+/// 76 pixels, or 54 without a note.
 pub fn headline_metric(
     svg: &mut SvgBuilder,
     area: Area,

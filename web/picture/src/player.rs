@@ -1,8 +1,11 @@
 //! The player, which owns the session, converts real time into simulated time, and produces frames.
 //!
-//! The player does not depend on a browser. Real time comes in through [`Player::advance`], together with a callback that reports when the animation frame's time budget is spent. A run that is too fast for the computer therefore slows down instead of freezing the page.
+//! The player does not depend on a browser. Real time comes in through [`Player::advance`],
+//! together with a callback that reports when the animation frame's time budget is spent. A run
+//! that is too fast for the computer therefore slows down instead of freezing the page.
 //!
-//! A "lane" is a copy of the run under other policies (in a race) or under another protocol, played in lockstep with it.
+//! A "lane" is a copy of the run under other policies (in a race) or under another protocol, played
+//! in lockstep with it.
 
 mod lookahead;
 mod cues;
@@ -37,7 +40,8 @@ use switchyard::view::View;
 const BATCH: u64 = 2_000;
 /// The maximum number of stop conditions.
 pub const STOPS_MAX: usize = 12;
-/// The maximum real time that one frame accounts for, so that the run does not jump ahead after a stall.
+/// The maximum real time that one frame accounts for, so that the run does not jump ahead after a
+/// stall.
 const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
 
 /// The playback controller of a session.
@@ -52,7 +56,8 @@ pub struct Player {
     /// Whether the user has chosen the speed of this run.
     is_speed_chosen: bool,
     easing: Easing,
-    /// Whether the timeline grows as the run is simulated, rather than showing its full length from the start.
+    /// Whether the timeline grows as the run is simulated, rather than showing its full length from
+    /// the start.
     timeline_grows: bool,
     carry: TimeRemainder,
     is_behind: bool,
@@ -133,7 +138,8 @@ impl Player {
     /// Starts another scenario. Undo restores the previous run.
     ///
     /// # Errors
-    /// Returns an error that describes the first problem if the scenario is invalid. The current run is then unchanged.
+    /// Returns an error that describes the first problem if the scenario is invalid. The current
+    /// run is then unchanged.
     pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
         let config = scenario.into();
         let speed = speed_for(&config.scenario);
@@ -151,7 +157,8 @@ impl Player {
         self.set_playing(false);
     }
 
-    /// Raises the speed so that an exercise can be played to its end. A protocol-only run would otherwise play one message per second.
+    /// Raises the speed so that an exercise can be played to its end. A protocol-only run would
+    /// otherwise play one message per second.
     pub(crate) fn pace_for_exercise(&mut self) {
         const PLAYBACK_MAX_US: u64 = 80_000_000;
         let length = self.session.borrow().until().since(Time::ZERO);
@@ -163,10 +170,12 @@ impl Player {
         *self = Self { run_id: self.run_id + 1, ..other };
     }
 
-    /// Starts a race with one lane for each of `choices`, replacing any current race. The lanes catch up from the start and then run in lockstep with the main run.
+    /// Starts a race with one lane for each of `choices`, replacing any current race. The lanes
+    /// catch up from the start and then run in lockstep with the main run.
     ///
     /// # Errors
-    /// Returns an error if `choices` do not form a valid race. The current lanes are then unchanged.
+    /// Returns an error if `choices` do not form a valid race. The current lanes are then
+    /// unchanged.
     pub fn begin_race(&mut self, choices: &[LaneChoice]) -> Result<(), Refused> {
         let lanes = Lanes::new(&self.session.borrow().to_config(), choices)?;
         self.race_lanes = Some(match &self.race_lanes {
@@ -191,7 +200,8 @@ impl Player {
         self.race_lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
     }
 
-    /// Advances the run and its lanes towards their target time until `is_out_of_time` returns true. Returns whether they all arrived.
+    /// Advances the run and its lanes towards their target time until `is_out_of_time` returns
+    /// true. Returns whether they all arrived.
     pub fn catch_up(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time)) {
             return false;
@@ -204,7 +214,8 @@ impl Player {
         lane_sets.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut is_out_of_time))
     }
 
-    /// Advances playback by `elapsed` real time. `is_out_of_time` reports when this frame's computation budget is spent. Playback pauses at the end of the run.
+    /// Advances playback by `elapsed` real time. `is_out_of_time` reports when this frame's
+    /// computation budget is spent. Playback pauses at the end of the run.
     pub fn advance(&mut self, elapsed: Duration, mut is_out_of_time: impl FnMut() -> bool) {
         let elapsed = elapsed.min(FRAME_TIME_MAX);
         let (speed, limit) = self.pace();
@@ -268,7 +279,8 @@ impl Player {
         self.target_cue = None;
     }
 
-    /// Returns whether the run and all its lanes have finished. If a script error ended the run, the lanes are ignored, because they cannot advance past it.
+    /// Returns whether the run and all its lanes have finished. If a script error ended the run,
+    /// the lanes are ignored, because they cannot advance past it.
     fn is_over(&self) -> bool {
         let session = self.session.borrow();
         session.is_over()
@@ -294,7 +306,9 @@ impl Player {
         Some(self.speed).filter(|speed| *speed != speed_for(self.session.borrow().scenario()))
     }
 
-    /// Sets the playback options. `slow_motion` slows down automatically around elections, `timeline_grows` extends the timeline as the run proceeds instead of showing its full length, and `is_presenting` collects presentation cues.
+    /// Sets the playback options. `slow_motion` slows down automatically around elections,
+    /// `timeline_grows` extends the timeline as the run proceeds instead of showing its full
+    /// length, and `is_presenting` collects presentation cues.
     pub fn set_easing(&mut self, slow_motion: bool, timeline_grows: bool, is_presenting: bool) {
         self.easing.enabled = slow_motion;
         self.timeline_grows = timeline_grows;
@@ -435,7 +449,8 @@ impl Player {
     }
 }
 
-/// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a protocol's messages start slowly.
+/// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a
+/// protocol's messages start slowly.
 fn speed_for(scenario: &Scenario) -> Speed {
     let is_protocol_demo = scenario.compare.is_some()
         || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
@@ -443,7 +458,8 @@ fn speed_for(scenario: &Scenario) -> Speed {
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
-        // A message that takes 10 ms needs a second on screen to be read, and half a second to be followed.
+        // A message that takes 10 ms needs a second on screen to be read, and half a second to be
+        // followed.
         match PictureKind::from_scenario(scenario) {
             PictureKind::Paxos => {
                 return Speed::for_playback_time(Duration::from_millis(10), 1_000_000);

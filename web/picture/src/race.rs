@@ -1,6 +1,9 @@
-//! Policy races: copies of the current run ("lanes") under different policies, kept at the player's time.
+//! Policy races: copies of the current run ("lanes") under different policies, kept at the player's
+//! time.
 //!
-//! Each lane is a separate session, built from the player's scenario and all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always shown at the same time; while they catch up, the last common state stays visible.
+//! Each lane is a separate session, built from the player's scenario and all user inputs. Lanes
+//! follow the player's clock and never run ahead of it. All lanes are always shown at the same
+//! time; while they catch up, the last common state stays visible.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -17,10 +20,12 @@ pub const LANES_MAX: usize = 6;
 pub const LANES_MIN: usize = 2;
 /// The number of steps between two checks of the time budget.
 const BATCH: u64 = 2_000;
-/// The number of events that a lane retains. It exceeds what one batch produces, so the comparison misses none.
+/// The number of events that a lane retains. It exceeds what one batch produces, so the comparison
+/// misses none.
 const EVENTS_MAX: usize = 60_000;
 
-/// The scenario sections, besides the policies, in which lanes may differ. The page has no forms for them.
+/// The scenario sections, besides the policies, in which lanes may differ. The page has no forms
+/// for them.
 const OTHER_PARTS: [&str; 4] = ["autoscale", "data", "batch", "disks"];
 
 /// The policies and settings of one lane.
@@ -145,7 +150,8 @@ impl Lanes {
         Ok(lanes)
     }
 
-    /// Seeks all lanes forward or back to `to`, until `is_out_of_time` returns true. Returns whether all arrived.
+    /// Seeks all lanes forward or back to `to`, until `is_out_of_time` returns true. Returns
+    /// whether all arrived.
     pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
         for index in 0..self.lanes.len() {
             loop {
@@ -166,7 +172,8 @@ impl Lanes {
         true
     }
 
-    /// Makes these lanes show the last states of `previous` until they have caught up, if the number of lanes is the same.
+    /// Makes these lanes show the last states of `previous` until they have caught up, if the
+    /// number of lanes is the same.
     #[must_use]
     pub fn inherit_shown(self, previous: &Self) -> Self {
         if previous.lanes.len() == self.lanes.len() {
@@ -194,7 +201,8 @@ impl Lanes {
         Rc::clone(&self.shown)
     }
 
-    /// Feeds the new events of lane `index` to the divergence trackers. The first lane's events go to the trackers of all other lanes; any other lane's go to its own.
+    /// Feeds the new events of lane `index` to the divergence trackers. The first lane's events go
+    /// to the trackers of all other lanes; any other lane's go to its own.
     fn compare(&mut self, index: usize) {
         let session = Rc::clone(&self.lanes[index].session);
         let session = session.borrow();

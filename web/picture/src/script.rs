@@ -1,4 +1,5 @@
-//! Support for user-written policy scripts: syntax highlighting, editing, sample scenarios, and comparison with built-in policies. A script's `Role` is the kind of policy that it implements.
+//! Support for user-written policy scripts: syntax highlighting, editing, sample scenarios, and
+//! comparison with built-in policies. A script's `Role` is the kind of policy that it implements.
 //!
 //! Scripts from links are untrusted, so every run here takes a bounded number of steps at a time.
 
@@ -85,7 +86,8 @@ pub fn role_texts(role: Role) -> [Text; 2] {
     }
 }
 
-/// Compiles `source`, keeping the slider values of the `old` script for parameters whose declaration is unchanged.
+/// Compiles `source`, keeping the slider values of the `old` script for parameters whose
+/// declaration is unchanged.
 ///
 /// # Errors
 /// Returns an error if `source` does not compile.
@@ -94,7 +96,8 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
     let sliders = script::sliders(role, &compiled)?;
     let Some(old) = old else { return Ok(compiled) };
     let defaults = script::sliders(role, &Script::new(old.source())).unwrap_or_default();
-    // If the user edited a default, they want to see its effect, so it overrides the slider's position.
+    // If the user edited a default, they want to see its effect, so it overrides the slider's
+    // position.
     let is_unchanged = |slider: &&Slider| defaults.contains(slider);
     let moved = script::sliders(role, old)
         .unwrap_or_default()
@@ -106,7 +109,8 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
     Ok(carried_over.fold(compiled, |script, slider| script.with(&slider.name, slider.value)))
 }
 
-/// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if any.
+/// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if
+/// any.
 pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
     let mut session = Session::from_config_with_event_limit(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);

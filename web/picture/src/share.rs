@@ -1,4 +1,5 @@
-//! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for the view.
+//! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for
+//! the view.
 
 use crate::player::Player;
 use crate::race::LaneChoice;
@@ -8,7 +9,8 @@ use std::collections::BTreeMap;
 use switchyard::link::RunLink;
 use switchyard::session::Departure;
 
-/// The maximum length of a URL fragment put in the address bar. Longer links are impractical to share.
+/// The maximum length of a URL fragment put in the address bar. Longer links are impractical to
+/// share.
 pub const FRAGMENT_MAX: usize = 32_000;
 
 /// The name of the link parameter for the playback speed.
@@ -41,7 +43,8 @@ pub fn encode(mut run_link: RunLink, player: &Player) -> String {
 pub struct OpenedLink {
     /// The run, paused at the link's time.
     pub player: Player,
-    /// The point at which the run differs from the shared one, if any, and the engine version that shared it.
+    /// The point at which the run differs from the shared one, if any, and the engine version that
+    /// shared it.
     pub divergence: Option<(Departure, String)>,
     /// The view that the link requests.
     pub view_request: ViewRequest,

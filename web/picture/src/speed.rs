@@ -1,6 +1,7 @@
 //! Playback speed: an exact ratio of simulated to real time, from a fixed list.
 //!
-//! Fractions of a microsecond are carried from frame to frame, so that 1/100× for a minute is 0.6 s to the microsecond.
+//! Fractions of a microsecond are carried from frame to frame, so that 1/100× for a minute is 0.6 s
+//! to the microsecond.
 
 use switchyard::clock::Duration;
 
@@ -71,14 +72,16 @@ impl Speed {
         self.0.checked_sub(1).map(Self)
     }
 
-    /// Returns the slowest speed, 1× or above, at which a run of `length` finishes within a few minutes.
+    /// Returns the slowest speed, 1× or above, at which a run of `length` finishes within a few
+    /// minutes.
     pub fn for_run_length(length: Duration) -> Self {
         const PLAYBACK_MAX: u64 = 240_000_000;
         let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX;
         Self((Self::default().0..=Self::FASTEST).find(fits).unwrap_or(Self::FASTEST))
     }
 
-    /// Returns the fastest speed at which playing `length` takes at least `micros` microseconds, or else the slowest speed.
+    /// Returns the fastest speed at which playing `length` takes at least `micros` microseconds, or
+    /// else the slowest speed.
     pub fn for_playback_time(length: Duration, micros: u64) -> Self {
         let is_slow_enough =
             |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
@@ -104,7 +107,8 @@ impl Speed {
         seconds * 1_000_000 * num / den
     }
 
-    /// Converts `elapsed` real time to simulated time. The fraction of a microsecond that remains is kept in `carry`.
+    /// Converts `elapsed` real time to simulated time. The fraction of a microsecond that remains
+    /// is kept in `carry`.
     pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
         let (num, den) = SPEEDS[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;
@@ -113,7 +117,8 @@ impl Speed {
     }
 }
 
-/// Thousandths of a microsecond that have not been simulated yet. The value is exact, because every denominator in `SPEEDS` divides 1,000.
+/// Thousandths of a microsecond that have not been simulated yet. The value is exact, because every
+/// denominator in `SPEEDS` divides 1,000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TimeRemainder(u64);
 

@@ -1,6 +1,9 @@
-//! Static figures ("stills"): the state of a run at one time, or its history up to then, as self-contained SVG.
+//! Static figures ("stills"): the state of a run at one time, or its history up to then, as
+//! self-contained SVG.
 //!
-//! Rendering does no I/O, and its output is byte-identical natively and in the browser. A figure uses the same layouts, models and texts as the live page; only the renderer differs. Each figure contains its title and a text transcript, has no script, and loads nothing.
+//! Rendering does no I/O, and its output is byte-identical natively and in the browser. A figure
+//! uses the same layouts, models and texts as the live page; only the renderer differs. Each figure
+//! contains its title and a text transcript, has no script, and loads nothing.
 
 mod text_fit;
 mod legend;
@@ -49,7 +52,8 @@ pub enum Kind {
     Charts,
     /// The cluster diagram at each key event of the run.
     Storyboard,
-    /// The picture for the scenario's topic, or the cluster diagram if the topic is the whole cluster.
+    /// The picture for the scenario's topic, or the cluster diagram if the topic is the whole
+    /// cluster.
     Subject,
 }
 
@@ -94,7 +98,8 @@ impl Kind {
 
 /// The widths that a figure can have, in CSS pixels.
 pub const WIDTHS: std::ops::RangeInclusive<u32> = 480..=3_000;
-/// The minimum width of a topic picture, which adapts to phones and can be narrower than other figures.
+/// The minimum width of a topic picture, which adapts to phones and can be narrower than other
+/// figures.
 const PICTURE_WIDTH_MIN: u32 = 360;
 /// The height of a picture's main part: the smallest at which it gets the desktop layout.
 const MAIN_HEIGHT: f64 = 340.0;
@@ -112,13 +117,15 @@ pub struct Request {
     pub lang: Lang,
     /// The colour scheme, which should suit the background.
     pub colour_scheme: ColourScheme,
-    /// The width in CSS pixels. It is clamped to [`WIDTHS`], except that a topic picture may be narrower.
+    /// The width in CSS pixels. It is clamped to [`WIDTHS`], except that a topic picture may be
+    /// narrower.
     pub width: u32,
     /// The number of frames in a storyboard, at most [`FRAMES_MAX`].
     pub frames: usize,
     /// Whether to show the title, the time and a summary sentence below the figure.
     pub caption: bool,
-    /// A URL at which the run can be opened. It is ignored unless it begins with `https://` or `http://`.
+    /// A URL at which the run can be opened. It is ignored unless it begins with `https://` or
+    /// `http://`.
     pub link: Option<String>,
 }
 
@@ -137,7 +144,8 @@ impl Default for Request {
     }
 }
 
-/// Renders the figure of a run at time `at`, or at its end if that is earlier. Changes the position of `player`.
+/// Renders the figure of a run at time `at`, or at its end if that is earlier. Changes the position
+/// of `player`.
 pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     player.seek(at);
     let frame = player.settled_frame();
@@ -223,7 +231,8 @@ fn draw_picture(
     MARGIN + height
 }
 
-/// Removes the attributes that make elements interactive on the page. Such labels are not allowed in an image.
+/// Removes the attributes that make elements interactive on the page. Such labels are not allowed
+/// in an image.
 fn strip_interactivity(mut element: Element) -> Element {
     element.attributes.retain(|(name, _)| !["data-touch", "aria-label"].contains(name));
     element.children = element.children.into_iter().map(strip_interactivity).collect();
@@ -242,7 +251,8 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
     }
 }
 
-/// Describes the protocol rules that the scenario breaks on purpose. Every figure lists them, with or without a caption.
+/// Describes the protocol rules that the scenario breaks on purpose. Every figure lists them, with
+/// or without a caption.
 fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
     let lanes = if frame.protocol_frames.is_empty() {
         std::slice::from_ref(frame)

@@ -1,6 +1,11 @@
-//! A dedicated picture for each scenario topic ([`PictureKind`]), with its caption, its text description and its knob (the one setting that the user can adjust beside it).
+//! A dedicated picture for each scenario topic ([`PictureKind`]), with its caption, its text
+//! description and its knob (the one setting that the user can adjust beside it).
 //!
-//! A picture is a pure function of one [`Frame`]. It has no state, so it rewinds with the run and looks the same on the page, in presentations, in embeds and in exported images. The page redraws it in every animation frame, so it reads only a bounded part of the run and summarises what is too large to draw. Adding a picture takes a submodule here, a file of texts, and a line in [`Picture::of_kind`].
+//! A picture is a pure function of one [`Frame`]. It has no state, so it rewinds with the run and
+//! looks the same on the page, in presentations, in embeds and in exported images. The page redraws
+//! it in every animation frame, so it reads only a bounded part of the run and summarises what is
+//! too large to draw. Adding a picture takes a submodule here, a file of texts, and a line in
+//! [`Picture::of_kind`].
 
 mod canvas;
 #[cfg(test)]
@@ -42,13 +47,15 @@ const MAIN_ROW: u32 = 300;
 /// The functions that draw and describe the picture for one scenario topic.
 #[derive(Clone, Copy)]
 pub struct Picture {
-    /// Draws the picture and returns its height. The height exceeds the canvas only if the picture would otherwise be illegible.
+    /// Draws the picture and returns its height. The height exceeds the canvas only if the picture
+    /// would otherwise be illegible.
     pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// Draws only the picture's main part, with which a lesson begins, and returns its height.
     pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// The display height for the main part alone, in CSS pixels.
     pub main_height: u32,
-    /// Returns a caption about what has just happened or, at the end of the run, about its result and key metric.
+    /// Returns a caption about what has just happened or, at the end of the run, about its result
+    /// and key metric.
     pub caption: fn(&Frame, Lang) -> StageCaption,
     /// Describes the picture in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,

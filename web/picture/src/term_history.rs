@@ -1,6 +1,8 @@
 //! The term history: each control node's role in each term, for the terms panel.
 //!
-//! The history is built from the trace event by event, so it covers both the past and the part of the future that is already simulated. Its size is bounded: events after the limit is reached are ignored.
+//! The history is built from the trace event by event, so it covers both the past and the part of
+//! the future that is already simulated. Its size is bounded: events after the limit is reached are
+//! ignored.
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
@@ -11,7 +13,8 @@ use switchyard::trace::{Event, EventKind, Site};
 /// The maximum number of spans that are recorded.
 const SPANS_MAX: usize = 3_000;
 
-/// A span of time in which a control node had one role in one term. It ends where the node's next one begins.
+/// A span of time in which a control node had one role in one term. It ends where the node's next
+/// one begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleSpan {
     /// The control node.
@@ -65,7 +68,8 @@ impl TermHistory {
         })
     }
 
-    /// Returns the spans in which a node was the leader, latest first. Each has the ordinal number of its term, its start time, and its end time if it has ended.
+    /// Returns the spans in which a node was the leader, latest first. Each has the ordinal number
+    /// of its term, its start time, and its end time if it has ended.
     pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
         let spans = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));

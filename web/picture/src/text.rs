@@ -1,8 +1,13 @@
 //! All user-visible text of the page, in English and Simplified Chinese.
 //!
-//! [`page`] is the catalogue, with one entry for each string. [`policy`] translates the English names in the core's policy tables, [`glossary`] defines labels, [`class`] translates the class names of built-in scenarios, and [`errors`] translates the core's errors. Placeholders are numbered (`{0}`, `{1}`), so that each language can order them as its grammar requires. User-written names of nodes, tasks and scenarios are not translated.
+//! [`page`] is the catalogue, with one entry for each string. [`policy`] translates the English
+//! names in the core's policy tables, [`glossary`] defines labels, [`class`] translates the class
+//! names of built-in scenarios, and [`errors`] translates the core's errors. Placeholders are
+//! numbered (`{0}`, `{1}`), so that each language can order them as its grammar requires.
+//! User-written names of nodes, tasks and scenarios are not translated.
 
-/// Defines a table of texts for built-in scenarios, and a function `get` that looks one up by the scenario's key.
+/// Defines a table of texts for built-in scenarios, and a function `get` that looks one up by the
+/// scenario's key.
 macro_rules! by_scenario {
     ($($key:literal: $text:literal;)*) => {
         pub(super) fn get(key: &str) -> Option<&'static str> {

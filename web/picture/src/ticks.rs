@@ -3,7 +3,8 @@
 use crate::numbers;
 use switchyard::clock::{Duration, SECOND, Time};
 
-/// Tick intervals of a second or more that suit a clock, in microseconds. Shorter intervals are 1, 2 or 5 times a power of ten.
+/// Tick intervals of a second or more that suit a clock, in microseconds. Shorter intervals are 1,
+/// 2 or 5 times a power of ten.
 const TIME_STEPS: [u64; 18] = [
     SECOND,
     2 * SECOND,
@@ -44,7 +45,8 @@ pub fn time_ticks(from: Time, to: Time, max_steps: u64) -> Vec<(Time, String)> {
         .collect()
 }
 
-/// Returns the end of a timeline that must include `latest`. The end is rounded up, so that the timeline grows in occasional steps instead of continuously.
+/// Returns the end of a timeline that must include `latest`. The end is rounded up, so that the
+/// timeline grows in occasional steps instead of continuously.
 pub fn timeline_end(latest: Time) -> Time {
     let latest = latest.0.max(10 * SECOND);
     let unit = 1 << (63 - latest.leading_zeros()).saturating_sub(1);

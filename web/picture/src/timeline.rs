@@ -1,6 +1,8 @@
 //! The timeline's data: event density over time, and marks for faults.
 //!
-//! The data is built incrementally: each call of [`Timeline::catch_up`] reads only new events. Events are counted in buckets of equal width, which doubles when the run outgrows them, so memory is bounded for runs of any length.
+//! The data is built incrementally: each call of [`Timeline::catch_up`] reads only new events.
+//! Events are counted in buckets of equal width, which doubles when the run outgrows them, so
+//! memory is bounded for runs of any length.
 
 mod marks;
 
@@ -14,7 +16,8 @@ use switchyard::trace::{Event, EventKind, Site, Trace};
 const BUCKETS_MAX: usize = 512;
 /// The maximum number of marks. Later ones are dropped.
 const MARKS_MAX: usize = 200;
-/// The number of initial tasks whose arrivals are recorded, so that a task can be named before it arrives.
+/// The number of initial tasks whose arrivals are recorded, so that a task can be named before it
+/// arrives.
 const ARRIVALS_MAX: usize = 256;
 
 /// The kind of event that a timeline mark represents.
@@ -35,7 +38,8 @@ pub enum MarkKind {
 /// Density and marks of one branch.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
-    /// The version of the branch that this data describes, from [`switchyard::session::Session::revision`].
+    /// The version of the branch that this data describes, from
+    /// [`switchyard::session::Session::revision`].
     edition: u64,
     next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
@@ -78,7 +82,8 @@ impl Timeline {
         }
     }
 
-    /// Adds the events of `trace` that have not been read yet. Starts over if `edition` has changed.
+    /// Adds the events of `trace` that have not been read yet. Starts over if `edition` has
+    /// changed.
     pub fn catch_up(&mut self, edition: u64, trace: &Trace) {
         if edition != self.edition {
             *self = Self::new(edition);
@@ -100,7 +105,8 @@ impl Timeline {
         self.marks.iter().rev().find(|mark| mark.seq < next)
     }
 
-    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that have the same class and arrival time.
+    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that
+    /// have the same class and arrival time.
     pub fn arrival(&self, task: TaskId) -> Option<(ClassId, Time, usize)> {
         let arrival = self.arrivals.get(task.index())?;
         let before = self.arrivals[..task.index()].iter().filter(|other| *other == arrival).count();
@@ -112,7 +118,8 @@ impl Timeline {
         &self.term_history
     }
 
-    /// Returns the intervals in which `node` was down. The last has no end if the node has not recovered.
+    /// Returns the intervals in which `node` was down. The last has no end if the node has not
+    /// recovered.
     pub fn down_intervals(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
         let mut intervals: Vec<(Time, Option<Time>)> = Vec::new();
         for mark in self.marks.iter().filter(|mark| mark.node == Some(node)) {
@@ -125,7 +132,8 @@ impl Timeline {
         intervals
     }
 
-    /// Divides the time up to `end` into `columns` equal parts and returns the event count of each, relative to the largest.
+    /// Divides the time up to `end` into `columns` equal parts and returns the event count of each,
+    /// relative to the largest.
     pub fn density_heights(&self, end: Time, columns: usize) -> Vec<f64> {
         let mut sums = vec![0_u64; columns];
         for (index, count) in self.counts.iter().enumerate() {

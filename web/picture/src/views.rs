@@ -12,7 +12,8 @@ pub const FOOTER_HEIGHT: u32 = 44;
 pub struct EmbedLayout {
     /// Whether the stage (the main picture) is shown.
     pub stage: bool,
-    /// Whether the stage initially shows the scenario's topic-specific picture instead of the whole cluster.
+    /// Whether the stage initially shows the scenario's topic-specific picture instead of the whole
+    /// cluster.
     pub starts_with_picture: bool,
     /// Whether the topic-specific picture is limited to its main part.
     pub main_only: bool,
@@ -25,7 +26,8 @@ pub struct EmbedLayout {
 }
 
 impl EmbedLayout {
-    /// The whole cluster with playback controls. This is the layout for a URL without a `views` parameter.
+    /// The whole cluster with playback controls. This is the layout for a URL without a `views`
+    /// parameter.
     pub const STAGE: Self = Self {
         stage: true,
         starts_with_picture: false,
@@ -35,7 +37,8 @@ impl EmbedLayout {
         knob: true,
     };
 
-    /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated by spaces.
+    /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated
+    /// by spaces.
     pub fn embed_attribute(self) -> String {
         let parts = [
             ("stage", self.stage),
@@ -67,12 +70,14 @@ impl EmbedLayout {
         panel.map_or(Self { starts_with_picture: kind == Kind::Subject, ..Self::STAGE }, panel_only)
     }
 
-    /// Returns the preferred height for the given `width`, in CSS pixels. `picture` is the scenario's picture, if already known.
+    /// Returns the preferred height for the given `width`, in CSS pixels. `picture` is the
+    /// scenario's picture, if already known.
     pub fn height(self, width: f64, picture: Option<Picture>) -> u32 {
         let stage = match width {
             _ if !self.stage => 0,
             _ if self.main_only => picture.map_or(MAIN_TALL, |picture| picture.main_height),
-            // The host page has its own knob above the figure, and both must fit on a laptop screen.
+            // The host page has its own knob above the figure, and both must fit on a laptop
+            // screen.
             640.0.. if !self.knob => 400,
             ..640.0 => 600,
             ..1024.0 => 540,

@@ -1,4 +1,5 @@
-//! Events as sentences: one for each kind, used by the event list, the task's history and the narration.
+//! Events as sentences: one for each kind, used by the event list, the task's history and the
+//! narration.
 
 mod adjustment;
 mod disk;
@@ -155,7 +156,8 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     }
 }
 
-/// Describes a worker's refusal of an order from the term `periods[0]`, because it has seen the term `periods[1]`.
+/// Describes a worker's refusal of an order from the term `periods[0]`, because it has seen the
+/// term `periods[1]`.
 fn order_refused(
     frame: &Frame,
     lang: Lang,
@@ -278,7 +280,8 @@ fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
 pub struct Narration {
     /// The sentence.
     pub text: String,
-    /// Whether the text reports an event rather than a status, and is therefore worth reading aloud.
+    /// Whether the text reports an event rather than a status, and is therefore worth reading
+    /// aloud.
     pub is_news: bool,
 }
 
@@ -294,7 +297,8 @@ pub struct StageCaption {
 /// The number of seconds of playback for which an event stays in the caption.
 const CAPTION_SECONDS: u64 = 4;
 
-/// Returns the simulated time for which an event stays in the caption. It grows with the playback speed, and is at least half of `CAPTION_SECONDS`.
+/// Returns the simulated time for which an event stays in the caption. It grows with the playback
+/// speed, and is at least half of `CAPTION_SECONDS`.
 fn caption_duration(frame: &Frame) -> Duration {
     Duration(frame.speed.simulated_micros(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
 }
@@ -320,7 +324,8 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         return Narration { text: headline(frame, lang, event), is_news: true };
     }
     if view.next == Seq(0) {
-        // A caption stays long enough to be read, so this one must remain true after the first events.
+        // A caption stays long enough to be read, so this one must remain true after the first
+        // events.
         return status_text(match view.control.len() {
             2.. => lang.translate(Text::NarrateStartVacant).to_owned(),
             _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
@@ -360,7 +365,8 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
     lang.count(count, Text::ReplicaCountOne, Text::ReplicaCount)
 }
 
-/// Describes `event` as a complete sentence with a full stop. Names from the scenario are never capitalised.
+/// Describes `event` as a complete sentence with a full stop. Names from the scenario are never
+/// capitalised.
 pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     const CAPITALISED_WORDS: [&str; 4] = ["the ", "all ", "safety ", "services "];
     let mut text = news_sentence(frame, lang, event);
@@ -370,7 +376,8 @@ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     text + lang.translate(Text::FullStop)
 }
 
-/// Describes `event` for a caption. For a node that was declared down, reports how many tasks were requeued as a result, if any. Otherwise returns [`sentence`].
+/// Describes `event` for a caption. For a node that was declared down, reports how many tasks were
+/// requeued as a result, if any. Otherwise returns [`sentence`].
 pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
     let trace = frame.trace();

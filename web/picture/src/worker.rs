@@ -1,6 +1,9 @@
 //! The messages between the playground and its background worker.
 //!
-//! [`Job`] and [`WorkerMessage`] are sent as JSON, for which the core already has a parser. A [`Request`] is sent as the first item of an array, followed by its files. Answers to requests and exported files also come back in an array, because they may exceed the size limit of the core's parser.
+//! [`Job`] and [`WorkerMessage`] are sent as JSON, for which the core already has a parser. A
+//! [`Request`] is sent as the first item of an array, followed by its files. Answers to requests
+//! and exported files also come back in an array, because they may exceed the size limit of the
+//! core's parser.
 
 pub mod cluster;
 pub mod file;
@@ -30,7 +33,8 @@ pub enum Job {
         /// The number of seeds to run for each setting and load.
         seeds: u32,
     },
-    /// One trial of a search for the smallest count that meets a goal, with the scenario and its `Additions`.
+    /// One trial of a search for the smallest count that meets a goal, with the scenario and its
+    /// `Additions`.
     Trial(Box<Scenario>, Additions, FewestPlan, FewestTrial),
     /// An export to a file.
     Write(ExportRequest),
@@ -48,7 +52,8 @@ pub enum Job {
 pub enum Request {
     /// A question about a Kubernetes cluster.
     Cluster(cluster::Question),
-    /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is given, the file is read as a table.
+    /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is
+    /// given, the file is read as a table.
     Open(String, Option<ColumnMap>),
 }
 

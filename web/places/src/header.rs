@@ -1,9 +1,11 @@
-//! The parts of the header that every page has. `root` is the relative path from the page to the site's root.
+//! The parts of the header that every page has. `root` is the relative path from the page to the
+//! site's root.
 
 use crate::{Node, SiteSection};
 use switchyard_diagram::Language;
 
-/// Returns the logo and the links to all sections of the site. Narrow pages show a second copy of the links in a menu that needs no JavaScript.
+/// Returns the logo and the links to all sections of the site. Narrow pages show a second copy of
+/// the links in a menu that needs no JavaScript.
 pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) -> Node {
     let link = |section: SiteSection| {
         let aria_current = if Some(section) == current { "page" } else { "false" };

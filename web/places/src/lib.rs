@@ -1,6 +1,8 @@
-//! The sections of the site. The playground, the laboratory and the static pages all build their [`header`] from this table.
+//! The sections of the site. The playground, the laboratory and the static pages all build their
+//! [`header`] from this table.
 //!
-//! The crate must not depend on the simulator or on browser APIs. Its styles and scripts are in `static/header/`.
+//! The crate must not depend on the simulator or on browser APIs. Its styles and scripts are in
+//! `static/header/`.
 
 pub mod header;
 mod node;
@@ -67,7 +69,8 @@ impl SiteSection {
         language.pick(english, chinese)
     }
 
-    /// Returns the section's URL relative to the site's root. The two applications have one page for both languages.
+    /// Returns the section's URL relative to the site's root. The two applications have one page
+    /// for both languages.
     pub fn address(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",

@@ -1,4 +1,5 @@
-//! An element tree that is written as HTML for the static pages, and converted to virtual DOM for the applications, which never parse markup.
+//! An element tree that is written as HTML for the static pages, and converted to virtual DOM for
+//! the applications, which never parse markup.
 
 use std::fmt;
 use switchyard_diagram::escaped;

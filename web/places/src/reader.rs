@@ -1,4 +1,5 @@
-//! Decides from a file's first lines whether the playground or the laboratory should open it, since neither has the other's parsers.
+//! Decides from a file's first lines whether the playground or the laboratory should open it, since
+//! neither has the other's parsers.
 //!
 //! A file that matches no rule stays on the page where it was dropped, which reports any error.
 
@@ -10,7 +11,8 @@ const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
 const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
 /// The top-level keys of Kubernetes objects and of Compose files.
 const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
-/// Markers, without whitespace, of the files that Jepsen, Elle, porcupine, ShiViz, OpenTelemetry, Jaeger and `switchyard test` write.
+/// Markers, without whitespace, of the files that Jepsen, Elle, porcupine, ShiViz, OpenTelemetry,
+/// Jaeger and `switchyard test` write.
 const RECORDED: [&str; 6] = [
     "{\"switchyard_recording\":",
     ":invoke",
@@ -23,12 +25,14 @@ const RECORDED: [&str; 6] = [
 const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
 impl SiteSection {
-    /// Returns the application that reads a file with this `name` and these first bytes, or `None` if both do or the format is unknown.
+    /// Returns the application that reads a file with this `name` and these first bytes, or `None`
+    /// if both do or the format is unknown.
     pub fn for_file(name: &str, head: &[u8]) -> Option<Self> {
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
             return Some(Self::Playground);
         }
-        // Dropping NUL and non-ASCII bytes removes a byte order mark and makes UTF-16 read like ASCII.
+        // Dropping NUL and non-ASCII bytes removes a byte order mark and makes UTF-16 read like
+        // ASCII.
         let text: String = head
             .iter()
             .filter(|byte| (1..128).contains(*byte))

@@ -1,6 +1,8 @@
-//! The interpreter of scripted policies as a wasm program of its own. It imports nothing, so a script can reach nothing.
+//! The interpreter of scripted policies as a wasm program of its own. It imports nothing, so a
+//! script can reach nothing.
 //!
-//! `switchyard-interpreter` writes a request at the address that `reserve` returns, calls `serve`, and reads the reply at `reply`.
+//! `switchyard-interpreter` writes a request at the address that `reserve` returns, calls `serve`,
+//! and reads the reply at `reply`.
 
 #![cfg(target_arch = "wasm32")]
 #![expect(unsafe_code, reason = "an export needs an unmangled name")]

@@ -1,6 +1,10 @@
-//! Builds the site's books with mdBook, which provides heading anchors, previous and next links, and a single page for printing.
+//! Builds the site's books with mdBook, which provides heading anchors, previous and next links,
+//! and a single page for printing.
 //!
-//! The custom template (`static/book/index.hbs`) has no inline scripts, which permits a strict content security policy, and uses none of mdBook's fonts, highlighters or themes. Only the HTML pages of mdBook's output are kept. Search is custom too ([`search`]), because mdBook's finds nothing in Chinese, which has no spaces between words.
+//! The custom template (`static/book/index.hbs`) has no inline scripts, which permits a strict
+//! content security policy, and uses none of mdBook's fonts, highlighters or themes. Only the HTML
+//! pages of mdBook's output are kept. Search is custom too ([`search`]), because mdBook's finds
+//! nothing in Chinese, which has no spaces between words.
 
 pub mod contents;
 mod links;
@@ -28,7 +32,8 @@ pub type Translation = (&'static str, &'static str, &'static str);
 /// A book of the site.
 #[derive(Clone, Copy, Debug)]
 pub struct Book {
-    /// The site section, which determines the book's name and output folder. Each language has a subfolder.
+    /// The site section, which determines the book's name and output folder. Each language has a
+    /// subfolder.
     pub section: SiteSection,
     /// The folder of the book's Markdown sources, relative to the `static` folder.
     pub source_folder: &'static str,
@@ -85,10 +90,12 @@ pub fn folder_of(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(candidate, _)| *candidate == lang).map_or("en", |(_, folder)| folder)
 }
 
-/// Writes all books into the site at `out`, with their shared assets and the gallery's language redirect page.
+/// Writes all books into the site at `out`, with their shared assets and the gallery's language
+/// redirect page.
 ///
 /// # Errors
-/// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a page cannot be written.
+/// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a
+/// page cannot be written.
 pub fn build(out: &Path) -> Result<()> {
     let assets = write_assets(&recreate_folder(&out.join("book"))?)?;
     write_redirect(
@@ -105,7 +112,8 @@ pub fn build(out: &Path) -> Result<()> {
     manual::copy_files(out)
 }
 
-/// Writes only the lessons `keys` into the site at `out`, even if they are not in the table of contents.
+/// Writes only the lessons `keys` into the site at `out`, even if they are not in the table of
+/// contents.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`build`].
@@ -167,7 +175,8 @@ fn recreate_folder(folder: &Path) -> Result<PathBuf> {
     Ok(folder.to_owned())
 }
 
-/// Writes the style sheet and scripts shared by all pages. Returns each one's name in the template and its content-hashed file name.
+/// Writes the style sheet and scripts shared by all pages. Returns each one's name in the template
+/// and its content-hashed file name.
 fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let files = [
         (
@@ -305,7 +314,8 @@ fn prune(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Fills the template placeholders of every page (translations, asset names and the table of contents) and writes the search data.
+/// Fills the template placeholders of every page (translations, asset names and the table of
+/// contents) and writes the search data.
 fn finish(
     book: &Book,
     out: &Path,

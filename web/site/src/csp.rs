@@ -1,4 +1,5 @@
-//! The pages' content security policy. The only inline content allowed is the styles of the static SVG images, each by its hash.
+//! The pages' content security policy. The only inline content allowed is the styles of the static
+//! SVG images, each by its hash.
 
 use anyhow::{Result, ensure};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
@@ -11,7 +12,8 @@ const STYLE_DIRECTIVE: &str = "style-src 'self'";
 /// Returns `page` with the hashes of its inline styles added to its policy.
 ///
 /// # Errors
-/// Returns an error if the page lacks the `style-src` directive or has a `style` attribute, which no hash allows.
+/// Returns an error if the page lacks the `style-src` directive or has a `style` attribute, which
+/// no hash allows.
 pub fn add_style_hashes(page: &str) -> Result<String> {
     ensure!(page.contains(STYLE_DIRECTIVE), "the page has no policy for styles");
     ensure!(!page.contains(" style=\""), "no hash allows a style attribute");

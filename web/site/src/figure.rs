@@ -1,4 +1,5 @@
-//! The `switchyard-site figure` command. Exports a run's state at a given time, or its history until then, as SVG or PNG, or the interactive run as a single HTML file.
+//! The `switchyard-site figure` command. Exports a run's state at a given time, or its history
+//! until then, as SVG or PNG, or the interactive run as a single HTML file.
 
 use crate::{raster, source};
 use anyhow::{Context as _, Result, anyhow, bail};
@@ -20,7 +21,8 @@ use switchyard_picture::views::EmbedLayout;
 
 #[derive(Args)]
 pub struct Options {
-    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), the key of a built-in scenario, or a shared link
+    /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), the key of a built-in
+    /// scenario, or a shared link
     source: String,
     /// The moment, such as 12.5s; without it that of the link, or the end of the run
     #[arg(long)]
@@ -46,8 +48,9 @@ pub struct Options {
     /// The address of a playground, where the caption's link opens this run at this moment
     #[arg(long, value_name = "ADDRESS", value_parser = parse_url)]
     page: Option<String>,
-    /// Where it goes; standard output without it. A name that ends with .png gets the picture in pixels, two for each of
-    /// CSS; one that ends with .html the figure itself with its program, as one file
+    /// Where it goes; standard output without it. A name that ends with .png gets the picture in
+    /// pixels, two for each of CSS; one that ends with .html the figure itself with its program, as
+    /// one file
     #[arg(short, long)]
     output: Option<PathBuf>,
     /// The folder of a built site, which such a file is made from

@@ -1,6 +1,8 @@
-//! The shared page chrome: the header of all generated pages, and the template of pages that are not book chapters.
+//! The shared page chrome: the header of all generated pages, and the template of pages that are
+//! not book chapters.
 //!
-//! The template is `static/landing/frame.html`. As in the books, `[[root]]` expands to the relative path of the site root.
+//! The template is `static/landing/frame.html`. As in the books, `[[root]]` expands to the relative
+//! path of the site root.
 
 use crate::{book, csp};
 use anyhow::{Result, ensure};
@@ -51,7 +53,8 @@ impl Page<'_> {
     /// Writes the page, its style sheet and its scripts into the site at `out`.
     ///
     /// # Errors
-    /// Returns an error if a file cannot be read or written, or the page has an unknown `[[name]]` placeholder.
+    /// Returns an error if a file cannot be read or written, or the page has an unknown `[[name]]`
+    /// placeholder.
     pub fn write(&self, out: &Path) -> Result<()> {
         let folder = |lang| match self.section {
             Some(section) => format!("{}/{}/", section.folder(), book::folder_of(lang)),

@@ -1,6 +1,8 @@
-//! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its lesson and its reference page.
+//! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its
+//! lesson and its reference page.
 //!
-//! Only the filter needs JavaScript. JSON files next to the page hold its search data, and the related links and headlines that the interactive pages show.
+//! Only the filter needs JavaScript. JSON files next to the page hold its search data, and the
+//! related links and headlines that the interactive pages show.
 
 mod card;
 mod headlines;
@@ -20,7 +22,8 @@ use std::path::Path;
 use switchyard_picture::text::Lang;
 use switchyard_places::SiteSection;
 
-/// Search entries for tools that are not scenarios: URL, keywords, and the title and description in English and Chinese.
+/// Search entries for tools that are not scenarios: URL, keywords, and the title and description in
+/// English and Chinese.
 const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
     (
         "play/#cluster",
@@ -60,7 +63,8 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
 /// Writes the gallery in both languages into the site at `out`.
 ///
 /// # Errors
-/// Returns an error if a source cannot be read, a scenario cannot be run or a file cannot be written.
+/// Returns an error if a source cannot be read, a scenario cannot be run or a file cannot be
+/// written.
 pub fn build(out: &Path) -> Result<()> {
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;

@@ -1,4 +1,5 @@
-//! The teacher's guide: Markdown in two languages, with interactive figures as in the lessons and tables generated from the code.
+//! The teacher's guide: Markdown in two languages, with interactive figures as in the lessons and
+//! tables generated from the code.
 
 mod scorm;
 
@@ -36,7 +37,8 @@ pub const BOOK: Book = Book {
     ],
 };
 
-/// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class table. Their scripts import each other, so the file names are not hashed.
+/// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class
+/// table. Their scripts import each other, so the file names are not hashed.
 const TOOLS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// Copies the scripts and style sheets of [`TOOLS`] to the top of the site at `out`.
@@ -99,7 +101,8 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
             "```text\n{}\n```",
             page_csp("index.html")?.replace(" 'nonce-{{NONCE}}'", "")
         )),
-        // Leave other markers (measured values and comparisons) to the expansion that all books share.
+        // Leave other markers (measured values and comparisons) to the expansion that all books
+        // share.
         _ => Ok(format!("{{{{{marker}}}}}")),
     }
 }

@@ -1,6 +1,7 @@
 //! The landing page in both languages, which introduces Switchyard through example runs.
 //!
-//! The text is in `static/landing/en.html` and `zh.html`, and uses the same figures and markers for measured values as the lessons.
+//! The text is in `static/landing/en.html` and `zh.html`, and uses the same figures and markers for
+//! measured values as the lessons.
 
 use crate::book::{self, contents};
 use crate::frame::Page;
@@ -20,7 +21,8 @@ use switchyard_picture::text::Lang;
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.
 ///
 /// # Errors
-/// Returns an error if a source cannot be read, a scenario cannot be run or a page cannot be written.
+/// Returns an error if a source cannot be read, a scenario cannot be run or a page cannot be
+/// written.
 pub fn build(out: &Path) -> Result<()> {
     let runs = learn::BOOK.runs();
     for (lang, folder) in LANGUAGES {
@@ -62,7 +64,8 @@ fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
     Ok(body)
 }
 
-/// Returns the last line that the command line prints for the page's example run: the hash of all events.
+/// Returns the last line that the command line prints for the page's example run: the hash of all
+/// events.
 fn fingerprint() -> Result<String> {
     let scenario = builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario).context("a built-in scenario")?;

@@ -1,6 +1,9 @@
-//! The static site around the playground. Every figure and measured number in its books is computed by a simulation run.
+//! The static site around the playground. Every figure and measured number in its books is computed
+//! by a simulation run.
 //!
-//! [`book`] builds the books, [`learn`] renders the lessons, and [`reference`] writes a page for every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and [`gallery`] are single pages that use the template in [`frame`].
+//! [`book`] builds the books, [`learn`] renders the lessons, and [`reference`] writes a page for
+//! every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and [`gallery`]
+//! are single pages that use the template in [`frame`].
 
 pub mod learn;
 pub mod stills;
@@ -19,7 +22,8 @@ use switchyard_picture::text::Lang;
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 
-/// Returns the repository's `static` folder. Set `SWITCHYARD_SOURCES` to use that of another checkout.
+/// Returns the repository's `static` folder. Set `SWITCHYARD_SOURCES` to use that of another
+/// checkout.
 pub fn static_folder() -> PathBuf {
     let default_folder = || {
         Path::new(env!("CARGO_MANIFEST_DIR"))

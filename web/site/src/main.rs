@@ -21,13 +21,15 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Write the first page, the gallery, the lessons, the reference, the manual and the guide, in both languages
+    /// Write the first page, the gallery, the lessons, the reference, the manual and the guide, in
+    /// both languages
     Build {
         /// The folder of the site; each book has a folder in it
         #[arg(long, default_value = "dist")]
         out: PathBuf,
     },
-    /// Check lessons against the standard of the course, solve their exercises, and write their pages
+    /// Check lessons against the standard of the course, solve their exercises, and write their
+    /// pages
     Lesson {
         /// The names of their files, without the ending
         #[arg(required = true)]
@@ -40,7 +42,8 @@ enum Command {
     Figure(figure::Options),
 }
 
-/// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so that they can be previewed.
+/// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so
+/// that they can be previewed.
 fn lessons(keys: &[String], out: &Path) -> Result<()> {
     let mut problems = Vec::new();
     for key in keys {

@@ -1,8 +1,10 @@
-//! The manual: tutorials, how-to guides, reference, explanation and development, as Markdown in `static/manual`.
+//! The manual: tutorials, how-to guides, reference, explanation and development, as Markdown in
+//! `static/manual`.
 //!
-//! The reference of scenario fields is generated from the schema ([`fields`]). That of the commands is generated from clap by a
-//! test of the command line, into `commands.md`, so that the site does not compile the command line. The examples are run
-//! by `core/tests/suite/manual.rs`. A line that is only a link to a generated file is replaced by that file's content.
+//! The reference of scenario fields is generated from the schema ([`fields`]). That of the commands
+//! is generated from clap by a test of the command line, into `commands.md`, so that the site does
+//! not compile the command line. The examples are run by `core/tests/suite/manual.rs`. A line that
+//! is only a link to a generated file is replaced by that file's content.
 
 pub mod schema;
 pub mod examples;
@@ -49,7 +51,8 @@ const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只
 const NODES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
-/// Copies the plot and the example nodes into the site at `out`, next to the manual's language folders.
+/// Copies the plot and the example nodes into the site at `out`, next to the manual's language
+/// folders.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
@@ -92,7 +95,8 @@ fn nodes(table: &str, lang: Lang) -> String {
     [head].into_iter().chain(rows.lines()).map(row).collect()
 }
 
-/// Loads the chapters by parsing the table of contents directly, because mdBook's loader requires a file for each chapter in each language.
+/// Loads the chapters by parsing the table of contents directly, because mdBook's loader requires a
+/// file for each chapter in each language.
 fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut items = Vec::new();
     for line in read_static(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
@@ -135,7 +139,8 @@ fn linked_file(line: &str) -> Option<&str> {
     line.strip_prefix('[')?.split_once("](../")?.1.strip_suffix(')')
 }
 
-/// Turns the options of a code block, which its test reads, into a caption: the name of a file, or "Output".
+/// Turns the options of a code block, which its test reads, into a caption: the name of a file, or
+/// "Output".
 fn add_captions(text: &str, lang: Lang) -> String {
     let line = |line: &str| {
         let Some((fence, option)) = line.split_once(',').filter(|_| line.starts_with("```")) else {

@@ -1,6 +1,8 @@
 //! The reference: a page for every policy of every family, written from the core's tables.
 //!
-//! Each family's overview is written prose (`static/reference/`). Everything else comes from the policy tables, the text catalogue and runs of each policy's demo scenario, so a new policy appears without changes to this module.
+//! Each family's overview is written prose (`static/reference/`). Everything else comes from the
+//! policy tables, the text catalogue and runs of each policy's demo scenario, so a new policy
+//! appears without changes to this module.
 
 pub mod policy;
 pub mod busy_time;
@@ -18,7 +20,8 @@ use policy::{FAMILIES, Policy};
 use switchyard_picture::text::Lang;
 use switchyard_places::SiteSection;
 
-/// The reference book. It has no combined print page, which would fill a hundred sheets and be by far the largest page. Each page can be printed separately, and an overview fits on two sheets.
+/// The reference book. It has no combined print page, which would fill a hundred sheets and be by
+/// far the largest page. Each page can be printed separately, and an overview fits on two sheets.
 pub const BOOK: Book = Book {
     section: SiteSection::Reference,
     source_folder: "reference",
@@ -55,7 +58,8 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     outcome.map(|()| book)
 }
 
-/// Adds the policy table and a subchapter per policy to a family's overview. Leaves the index page unchanged.
+/// Adds the policy table and a subchapter per policy to a family's overview. Leaves the index page
+/// unchanged.
 fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -> Result<()> {
     let file = chapter.path.clone().unwrap_or_default();
     let key = file.file_stem().unwrap_or_default().to_string_lossy();

@@ -1,4 +1,5 @@
-//! Fallback images of every built-in scenario, for embedded figures whose wasm module cannot run. They show the cluster view and the topic-specific picture.
+//! Fallback images of every built-in scenario, for embedded figures whose wasm module cannot run.
+//! They show the cluster view and the topic-specific picture.
 
 use anyhow::{Context as _, Result};
 use std::fs;

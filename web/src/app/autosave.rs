@@ -1,5 +1,5 @@
-//! Persistence: saves runs, autosaves the tab's state, and offers to restore another tab's. The rules are in
-//! [`crate::state::saved`].
+//! Persistence: saves runs, autosaves the tab's state, and offers to restore another tab's. The
+//! rules are in [`crate::state::saved`].
 
 use super::{App, Msg};
 use crate::browser;
@@ -26,7 +26,8 @@ const DEBOUNCE_MS: u32 = 500;
 const INTERVAL_MS: f64 = 5_000.0;
 /// Minimum ratio of the pause after an autosave to the time that the autosave took.
 const PAUSE_FACTOR: f64 = 100.0;
-/// Browser storage key that is set while there may be an autosave to recover. Most visits check only this key and never query the saved runs.
+/// Browser storage key that is set while there may be an autosave to recover. Most visits check
+/// only this key and never query the saved runs.
 const RECOVERY_FLAG: &str = "left";
 
 /// The autosave state of this tab.
@@ -43,7 +44,8 @@ pub struct Autosave {
     /// The name that the user gave to the saved run from which the current run derives.
     name: Option<String>,
     timer: Option<Timeout>,
-    /// Whether the browser failed to store an autosave. No further autosaves are tried, but a manual save still reports the reason.
+    /// Whether the browser failed to store an autosave. No further autosaves are tried, but a
+    /// manual save still reports the reason.
     storage_failed: Rc<Cell<bool>>,
 }
 
@@ -62,7 +64,8 @@ fn is_edit(command: &Command) -> bool {
     )
 }
 
-/// Returns whether `command` is a deliberate action on the page, unlike a note timing out, a focus change or a change of theme.
+/// Returns whether `command` is a deliberate action on the page, unlike a note timing out, a focus
+/// change or a change of theme.
 fn is_user_action(command: &Command) -> bool {
     !matches!(
         command,
@@ -98,7 +101,8 @@ impl App {
         self.autosave.is_dirty = self.ui.embed.is_none();
     }
 
-    /// Schedules an autosave after `DEBOUNCE_MS` if there are unsaved changes and none is scheduled.
+    /// Schedules an autosave after `DEBOUNCE_MS` if there are unsaved changes and none is
+    /// scheduled.
     pub(super) fn schedule_autosave(&mut self, cx: &Context<Self>) {
         if self.autosave.is_dirty && self.autosave.timer.is_none() {
             self.autosave_after(cx, DEBOUNCE_MS);
@@ -160,7 +164,8 @@ impl App {
         }
     }
 
-    /// Offers to restore the autosave of a closed tab, if `RECOVERY_FLAG` indicates that there may be one.
+    /// Offers to restore the autosave of a closed tab, if `RECOVERY_FLAG` indicates that there may
+    /// be one.
     pub(super) fn offer_closed_tab(&self) {
         if self.ui.embed.is_none() && browser::load(RECOVERY_FLAG).is_some() {
             self.find_abandoned();
@@ -194,7 +199,8 @@ impl App {
         });
     }
 
-    /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not offered again.
+    /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not
+    /// offered again.
     fn decline_offer(&mut self) {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
         let closed_tab =
@@ -311,7 +317,8 @@ impl App {
         });
     }
 
-    /// Opens a saved run. If `entry` is a closed tab's autosave, this tab continues autosaving under its ID.
+    /// Opens a saved run. If `entry` is a closed tab's autosave, this tab continues autosaving
+    /// under its ID.
     fn open_stored(&mut self, cx: &Context<Self>, entry: SavedRun, text: &str) {
         if !self.follow_link(text) {
             return;

@@ -3,7 +3,8 @@
 use crate::state::{Command, Selected};
 use switchyard::scenario::Input;
 
-/// Returns a short description of `command` for the crash report. The contents of texts and files are left out.
+/// Returns a short description of `command` for the crash report. The contents of texts and files
+/// are left out.
 pub fn describe(command: &Command) -> String {
     let description = match command {
         Command::Play(true) => "play",

@@ -1,4 +1,5 @@
-//! Request handling for the system builder. An edit reruns the edited scenario, and is undone like any other scenario change.
+//! Request handling for the system builder. An edit reruns the edited scenario, and is undone like
+//! any other scenario change.
 
 use super::{App, Msg};
 use crate::background::{SearchPool, WorkerMessage};
@@ -165,7 +166,8 @@ impl App {
         self.with_builder(|builder| builder.search = None);
     }
 
-    /// Sets the varied parameter to the minimum that the search found. The findings are kept because they hold for every value of that parameter.
+    /// Sets the varied parameter to the minimum that the search found. The findings are kept
+    /// because they hold for every value of that parameter.
     fn apply_search_result(&mut self) {
         let Some((search, path)) = self
             .ui

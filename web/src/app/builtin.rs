@@ -3,7 +3,8 @@
 use switchyard_picture::library;
 use switchyard_picture::player::Player;
 
-/// Returns the index of the player's scenario among the built-in ones, and its worker count if it is the (possibly scaled) default scenario.
+/// Returns the index of the player's scenario among the built-in ones, and its worker count if it
+/// is the (possibly scaled) default scenario.
 pub(super) fn identify_builtin(player: &Player) -> (Option<usize>, Option<u16>) {
     let session = player.session().borrow();
     let Some(scenario) = session.config().as_scenario() else { return (None, None) };

@@ -88,7 +88,8 @@ fn index_of(key: &str) -> Option<usize> {
     library::builtins().position(|(candidate, _)| candidate == key)
 }
 
-/// Opens the exercise with the key or link `key` and returns a player at its start. Shows a banner and returns `None` if there is no such exercise.
+/// Opens the exercise with the key or link `key` and returns a player at its start. Shows a banner
+/// and returns `None` if there is no such exercise.
 fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = ActiveExercise::parse(key).map_err(|detail| {
         Banner::error(
@@ -106,7 +107,8 @@ fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     Some(player)
 }
 
-/// Applies the UI state of a shared link and returns its player. The user's language, theme and layout are kept.
+/// Applies the UI state of a shared link and returns its player. The user's language, theme and
+/// layout are kept.
 fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
     if let Some(knob) = &loaded.ui.knob
         && !knob.base_scenario.runs_like(loaded.player.session().borrow().scenario())
@@ -256,7 +258,8 @@ impl App {
         }
     }
 
-    /// Starts the built-in scenario at `index` and adds a history entry, so that the back button returns to it.
+    /// Starts the built-in scenario at `index` and adds a history entry, so that the back button
+    /// returns to it.
     fn begin_builtin(&mut self, index: usize) {
         let (Some((key, _)), Some(scenario)) =
             (library::builtins().nth(index), library::builtin(index))
@@ -341,7 +344,8 @@ impl App {
         }
     }
 
-    /// Returns the UI state for modification. The state is copied on write, so components that hold the old state are unaffected.
+    /// Returns the UI state for modification. The state is copied on write, so components that hold
+    /// the old state are unaffected.
     pub(super) fn ui_mut(&mut self) -> &mut Ui {
         Rc::make_mut(&mut self.ui)
     }
@@ -376,7 +380,8 @@ impl App {
         }
     }
 
-    /// Shows a banner that explains why a scenario cannot start. `name` is the scenario's file name, or empty.
+    /// Shows a banner that explains why a scenario cannot start. `name` is the scenario's file
+    /// name, or empty.
     pub(super) fn refuse_scenario(&mut self, error: &OpenError, name: &str) {
         let lang = self.ui.lang;
         let title = lang.fill(
@@ -388,7 +393,8 @@ impl App {
             Some(Banner { field, ..Banner::error(title, describe_error(lang, error)) });
     }
 
-    /// Resets the UI state that belongs to the previous run. The new run may be a variant of that run.
+    /// Resets the UI state that belongs to the previous run. The new run may be a variant of that
+    /// run.
     pub(super) fn on_run_replaced(&mut self) {
         let (builtin_index, scaled_workers) = identify_builtin(&self.player);
         let ui = self.ui_mut();
@@ -398,7 +404,8 @@ impl App {
         ui.forget_event();
     }
 
-    /// Resets the UI for a newly loaded scenario, and opens the panel, exercise and editor that belong to it.
+    /// Resets the UI for a newly loaded scenario, and opens the panel, exercise and editor that
+    /// belong to it.
     pub(super) fn on_scenario_loaded(&mut self) {
         self.stop_reading();
         self.on_run_replaced();
@@ -448,7 +455,8 @@ impl App {
             Some(Timeout::new(ADDRESS_DEBOUNCE_MS, move || link.send_message(Msg::WriteAddress)));
     }
 
-    /// Writes the current state into the URL fragment and returns the fragment. If the run is too long for a link, clears the fragment and returns its length as the error.
+    /// Writes the current state into the URL fragment and returns the fragment. If the run is too
+    /// long for a link, clears the fragment and returns its length as the error.
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
         let fragment = self
             .ui
@@ -461,7 +469,8 @@ impl App {
         if self.ui.embed.is_none() {
             address::replace_fragment(fragment.as_deref().unwrap_or_default());
         }
-        // Read the fragment back, because a browser may refuse the write or escape some characters differently.
+        // Read the fragment back, because a browser may refuse the write or escape some characters
+        // differently.
         self.last_fragment = address::fragment();
         fragment
     }
@@ -473,7 +482,8 @@ impl App {
         self.address_timer = None;
         let was_builtin =
             index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone())).is_some();
-        // Going back from the first chosen scenario yields an empty fragment, which means the default scenario.
+        // Going back from the first chosen scenario yields an empty fragment, which means the
+        // default scenario.
         let builtin_index = address::scenario()
             .and_then(|key| index_of(&key))
             .or((fragment.is_empty() && was_builtin).then_some(0));
@@ -503,7 +513,8 @@ impl App {
         }
     }
 
-    /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner and leaves the run unchanged.
+    /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner
+    /// and leaves the run unchanged.
     pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
         if let Some(dump) = ClusterDump::from_link(fragment).filter(|_| self.ui.embed.is_none()) {
             self.emit.emit(Command::Cluster(Some(dump)));

@@ -30,7 +30,8 @@ impl App {
         browser::focus_soon("stage".to_owned());
     }
 
-    /// Closes the cluster view if `command` concerns the run. A command that opens another run closes the view later, on success.
+    /// Closes the cluster view if `command` concerns the run. A command that opens another run
+    /// closes the view later, on success.
     pub(super) fn leave_cluster_for(&mut self, command: &Command) {
         let keeps_cluster_open = matches!(
             command,

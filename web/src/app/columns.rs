@@ -13,7 +13,8 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    /// Opens the column dialog at once for a table that was rejected because of its headings. For any other table, adds a button for the dialog to the banner.
+    /// Opens the column dialog at once for a table that was rejected because of its headings. For
+    /// any other table, adds a button for the dialog to the banner.
     pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
         if mapping
@@ -31,7 +32,8 @@ impl App {
         ui.column_mapping = mapping.map(Rc::new);
     }
 
-    /// Pastes `text` into the job table starting at `row`, unless the user has to choose the columns first.
+    /// Pastes `text` into the job table starting at `row`, unless the user has to choose the
+    /// columns first.
     pub(super) fn paste_table(&mut self, row: usize, text: String) {
         let mapping = ColumnChooser::from_text(&text)
             .map(|chooser| ColumnDialog::new(Origin::Paste(row, text.as_str().into()), chooser));

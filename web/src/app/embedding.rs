@@ -1,4 +1,5 @@
-//! Embedded mode: starts from the URL's parameters, executes the host page's commands, and reports events to it.
+//! Embedded mode: starts from the URL's parameters, executes the host page's commands, and reports
+//! events to it.
 
 use super::builtin::identify_builtin;
 use super::{App, Msg};
@@ -31,7 +32,8 @@ use yew::{Context, Html, MouseEvent, TargetCast, html};
 pub struct Embedding {
     /// The options from the URL.
     options: Option<EmbedOptions>,
-    /// The session's edition at the last post, and the sequence number of the first event not yet posted to the host page.
+    /// The session's edition at the last post, and the sequence number of the first event not yet
+    /// posted to the host page.
     next_to_post: (u64, Seq),
     /// The height last requested from the host page, in CSS pixels.
     height: u32,
@@ -91,7 +93,8 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
     panic_report::remember_seed(player.session().borrow().scenario().seed);
 }
 
-/// Returns the preferred height of a code exercise, in CSS pixels. In the one-column layout, this is the total rendered height of its parts.
+/// Returns the preferred height of a code exercise, in CSS pixels. In the one-column layout, this
+/// is the total rendered height of its parts.
 fn editor_height(width: f64) -> u32 {
     const SIDE_BY_SIDE_HEIGHT: u32 = 760;
     const SIDE_BY_SIDE_MIN_WIDTH: f64 = 1024.0;
@@ -139,7 +142,8 @@ impl App {
             HostCommand::Play => self.on_command(cx, Command::Play(true)),
             HostCommand::Pause => self.on_command(cx, Command::Play(false)),
             HostCommand::Seek(to) => {
-                // Pause and seek synchronously, so that the reply contains the state at the requested time.
+                // Pause and seek synchronously, so that the reply contains the state at the
+                // requested time.
                 self.player.set_playing(false);
                 self.player.seek(to);
             }
@@ -162,7 +166,8 @@ impl App {
         host_messages::answer(id, result.map(|()| state));
     }
 
-    /// Replaces the current run with the run in `link`, and continues from the same simulated time. If `link` has the current configuration, seeks to the link's time and pauses instead.
+    /// Replaces the current run with the run in `link`, and continues from the same simulated time.
+    /// If `link` has the current configuration, seeks to the link's time and pauses instead.
     fn replace_run(&mut self, link: String) -> Result<(), String> {
         let (config, at) = RunLink::decode(&link)
             .map(|decoded| (decoded.to_config(), decoded.link.at))
@@ -186,7 +191,8 @@ impl App {
         Ok(())
     }
 
-    /// Resets an embedded player to the state that its URL specifies. In the playground, restarts the exercise.
+    /// Resets an embedded player to the state that its URL specifies. In the playground, restarts
+    /// the exercise.
     pub(super) fn restart(&mut self) {
         let Some(options) = self.embedding.options.clone() else {
             if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
@@ -200,7 +206,8 @@ impl App {
         }
     }
 
-    /// Applies the policy change `input` in an exercise and starts playback. If the exercise restarts for this attempt, the speed and the other inputs made at its start are kept.
+    /// Applies the policy change `input` in an exercise and starts playback. If the exercise
+    /// restarts for this attempt, the speed and the other inputs made at its start are kept.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
         if let Some(exercise) = self
             .ui
@@ -294,7 +301,8 @@ impl App {
         }
     }
 
-    /// Grades the active exercise, and passes any completion code to the host page or stores it for the lessons.
+    /// Grades the active exercise, and passes any completion code to the host page or stores it for
+    /// the lessons.
     pub(super) fn grade(&mut self) {
         if self.ui.exercise.is_some() {
             self.grade_exercise();
@@ -330,7 +338,8 @@ impl App {
     /// Returns the URL that opens the current run in the full playground.
     pub(super) fn playground_url(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
-        // The playground recognises a built-in exercise by its scenario. Any other exercise, and the student ID, must be in the URL.
+        // The playground recognises a built-in exercise by its scenario. Any other exercise, and
+        // the student ID, must be in the URL.
         let needs_url_parameter = |assignment: &&Assignment| {
             assignment.is_custom()
                 || assignment.coding().is_some()

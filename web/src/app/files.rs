@@ -37,7 +37,8 @@ impl App {
         self.open_content(cx, name, bytes, None);
     }
 
-    /// Opens a scenario or a file that has an importer. `sheet_note` names the sheet that the bytes come from.
+    /// Opens a scenario or a file that has an importer. `sheet_note` names the sheet that the bytes
+    /// come from.
     pub(super) fn open_content(
         &mut self,
         cx: &Context<Self>,
@@ -59,7 +60,8 @@ impl App {
         self.import(cx, name, bytes, None, mapping);
     }
 
-    /// Reads a file asynchronously. Shows a note in the meantime, because the web worker may have to be fetched first.
+    /// Reads a file asynchronously. Shows a note in the meantime, because the web worker may have
+    /// to be fetched first.
     pub(super) fn import(
         &mut self,
         cx: &Context<Self>,
@@ -84,7 +86,8 @@ impl App {
         }
     }
 
-    /// Starts the scenario read from the file `name` and reports which parts of the file were ignored, or reports why the scenario cannot start.
+    /// Starts the scenario read from the file `name` and reports which parts of the file were
+    /// ignored, or reports why the scenario cannot start.
     pub(super) fn begin_file(
         &mut self,
         cx: &Context<Self>,

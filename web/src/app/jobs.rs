@@ -48,7 +48,8 @@ impl App {
         if jobs.change(request) { self.apply_jobs(jobs) } else { self.ui_mut().jobs = Some(jobs) }
     }
 
-    /// Shows the table `jobs` and makes its jobs the current run. An empty table leaves the run unchanged.
+    /// Shows the table `jobs` and makes its jobs the current run. An empty table leaves the run
+    /// unchanged.
     pub(super) fn apply_jobs(&mut self, jobs: JobTable) {
         let (set, _) = jobs.job_set();
         if !set.jobs.is_empty()

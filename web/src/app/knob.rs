@@ -1,4 +1,5 @@
-//! Handling of the knob, a control that reruns the scenario with the same seed and a different value of one parameter.
+//! Handling of the knob, a control that reruns the scenario with the same seed and a different
+//! value of one parameter.
 
 use super::App;
 use crate::state::knob::KnobState;
@@ -33,7 +34,8 @@ impl App {
         });
         match (loaded, at) {
             (Err(error), _) => self.refuse_scenario(&error, ""),
-            // Show a paused run at the same simulated time, or at its end, so that the values can be compared.
+            // Show a paused run at the same simulated time, or at its end, so that the values can
+            // be compared.
             (Ok(()), Some(at)) => {
                 self.player.seek_gradually(at);
                 self.player.set_playing(false);
@@ -42,7 +44,8 @@ impl App {
         }
     }
 
-    /// Plays `config` from the start, keeping the chosen speed. If the knob was changed, `knob` holds its state and the unchanged baseline configuration to compare with.
+    /// Plays `config` from the start, keeping the chosen speed. If the knob was changed, `knob`
+    /// holds its state and the unchanged baseline configuration to compare with.
     pub(super) fn rerun(
         &mut self,
         config: RunConfig,

@@ -1,4 +1,5 @@
-//! Request handling for presentation mode. The mode uses fullscreen if the browser allows it, and ends when fullscreen does.
+//! Request handling for presentation mode. The mode uses fullscreen if the browser allows it, and
+//! ends when fullscreen does.
 
 use super::{App, Msg};
 use crate::browser;
@@ -56,7 +57,8 @@ impl App {
         }
         self.apply_theme();
         if self.ui.presentation.is_some() && self.fullscreen_listener.is_none() {
-            // A presentation opened from a link starts without fullscreen, which browsers only grant after a key press or a click.
+            // A presentation opened from a link starts without fullscreen, which browsers only
+            // grant after a key press or a click.
             self.fullscreen_listener = fullscreen_listener(cx);
             browser::set_fullscreen(true);
         }
@@ -79,7 +81,8 @@ impl App {
     }
 }
 
-/// Returns a listener that ends the presentation when the browser leaves fullscreen, for example on Escape.
+/// Returns a listener that ends the presentation when the browser leaves fullscreen, for example on
+/// Escape.
 fn fullscreen_listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
     Some(EventListener::new(&browser::document()?.into(), "fullscreenchange", move |_| {

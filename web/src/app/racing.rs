@@ -1,4 +1,5 @@
-//! Request handling for a race, which runs one workload under several sets of policies (lanes). The player runs the lanes, and a background worker runs the load sweep.
+//! Request handling for a race, which runs one workload under several sets of policies (lanes). The
+//! player runs the lanes, and a background worker runs the load sweep.
 
 use super::{App, Msg};
 use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
@@ -15,7 +16,8 @@ use switchyard_picture::script::{rivals, scripted_role};
 use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
-/// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane. An empty string is the unchanged scenario.
+/// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane.
+/// An empty string is the unchanged scenario.
 const PRESET_LANES: &[(&str, &[&str])] = &[
     ("playground", &["", "queue=fcfs", "queue=sjf", "balance=round_robin"]),
     ("three-nodes-fcfs", &["", "queue=round_robin"]),
@@ -42,7 +44,9 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue discipline.
+/// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the
+/// lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue
+/// discipline.
 pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
@@ -75,7 +79,8 @@ pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice
     }
 }
 
-/// Returns a lane that differs from `choices`: the first lane's policies with the first discipline in `Queue::TABLE` that no lane uses.
+/// Returns a lane that differs from `choices`: the first lane's policies with the first discipline
+/// in `Queue::TABLE` that no lane uses.
 fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
     let is_used = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
     let unused_queue = Queue::TABLE
@@ -107,7 +112,8 @@ impl App {
         self.start_race(initial_choices(&scenario, key));
     }
 
-    /// Races the current run against one with exact task lengths, to show the cost of prediction errors.
+    /// Races the current run against one with exact task lengths, to show the cost of prediction
+    /// errors.
     pub(super) fn race_exact_predictor(&mut self) {
         self.open_race(false);
         let current = LaneChoice::from_scenario(self.player.session().borrow().scenario());
@@ -127,7 +133,8 @@ impl App {
         }
     }
 
-    /// Restarts an open race with the newly loaded scenario, or closes it if the scenario has no workload or no workers.
+    /// Restarts an open race with the newly loaded scenario, or closes it if the scenario has no
+    /// workload or no workers.
     pub(super) fn carry_over_race(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
@@ -138,7 +145,8 @@ impl App {
         }
     }
 
-    /// Restarts the chosen lanes, including all manual inputs. Shows a banner and returns `false` if they cannot start.
+    /// Restarts the chosen lanes, including all manual inputs. Shows a banner and returns `false`
+    /// if they cannot start.
     pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
         let Err(error) = self.player.begin_race(&race.lane_choices) else { return true };
@@ -168,7 +176,8 @@ impl App {
                 if let Some(LaneChoice { policies, .. }) = race.lane_choices.get_mut(index) {
                     policies.binding = binding;
                     if binding == Binding::Early {
-                        // Placement policies choose among nodes with free capacity, which only late binding considers.
+                        // Placement policies choose among nodes with free capacity, which only late
+                        // binding considers.
                         policies.place = Policies::default().place;
                     }
                 }

@@ -1,4 +1,5 @@
-//! Request handling for the user's policy script. Each working version reruns the scenario up to the same simulated time.
+//! Request handling for the user's policy script. Each working version reruns the scenario up to
+//! the same simulated time.
 
 use super::App;
 use crate::shell::host_messages;
@@ -14,7 +15,9 @@ use switchyard_picture::player::Player;
 use switchyard_picture::script::{compile, role_in, sample_scenario, trial_fault};
 use switchyard_picture::text::Text;
 
-/// Returns the player for a URL with a `write` parameter, running `requested` or else the role's sample scenario. Returns `None` if `key` is not a role or the role has no effect in the scenario.
+/// Returns the player for a URL with a `write` parameter, running `requested` or else the role's
+/// sample scenario. Returns `None` if `key` is not a role or the role has no effect in the
+/// scenario.
 pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Option<Player> {
     let role = parse_role(key)?;
     let (scenario, at) =
@@ -157,7 +160,8 @@ impl App {
         self.ui_mut().editor = Some(EditorState { role, source, status });
     }
 
-    /// Returns the current run's configuration, including manual inputs, with `script` as the policy for `role`. A code exercise uses its own configuration instead.
+    /// Returns the current run's configuration, including manual inputs, with `script` as the
+    /// policy for `role`. A code exercise uses its own configuration instead.
     fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
         if let Some(coding) =
@@ -173,7 +177,8 @@ impl App {
         config
     }
 
-    /// Replaces the run and seeks to the same simulated time, so that two versions can be compared. A finished run is shown at its end.
+    /// Replaces the run and seeks to the same simulated time, so that two versions can be compared.
+    /// A finished run is shown at its end.
     fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
         let was_playing = self.player.playing();
         let speed = self.player.speed_override();
@@ -194,7 +199,8 @@ impl App {
         }
     }
 
-    /// Runs the exercise's script with `seed` and seeks to the end, which is the state that the exercise's tests measure.
+    /// Runs the exercise's script with `seed` and seeks to the end, which is the state that the
+    /// exercise's tests measure.
     fn show_seed(&mut self, seed: u64) {
         let (Some(exercise), Some((_, script))) = (self.ui.exercise.clone(), self.active_script())
         else {
@@ -208,7 +214,8 @@ impl App {
         browser::focus_soon("stage".to_owned());
     }
 
-    /// Reports a code exercise as solved. There is no completion code, because the script itself is submitted.
+    /// Reports a code exercise as solved. There is no completion code, because the script itself is
+    /// submitted.
     fn post_solved(&self) {
         let (Some(exercise), Some((_, script))) = (&self.ui.exercise, self.active_script()) else {
             return;

@@ -1,4 +1,5 @@
-//! Animation frames, and how their time is divided between simulating, precomputing the end of the run and drawing.
+//! Animation frames, and how their time is divided between simulating, precomputing the end of the
+//! run and drawing.
 
 use super::{App, Stages};
 use crate::browser;
@@ -7,13 +8,15 @@ use yew::Context;
 
 /// Minimum interval between renderings of the panels during playback, in milliseconds.
 pub(super) const PANEL_INTERVAL_MIN_MS: f64 = 100.0;
-/// Ratio of the interval between panel renderings to the duration of one, so that slow panels are rendered less often.
+/// Ratio of the interval between panel renderings to the duration of one, so that slow panels are
+/// rendered less often.
 const PANEL_INTERVAL_FACTOR: f64 = 6.0;
 /// Maximum interval between renderings of the panels during playback, in milliseconds.
 const PANEL_INTERVAL_MAX_MS: f64 = 500.0;
 /// Time budget for simulation in each frame, in milliseconds. The rest of the frame is for drawing.
 const SIMULATING_MS: f64 = 8.0;
-/// Time budget in each frame for precomputing the run while the UI is waiting for the result, in milliseconds.
+/// Time budget in each frame for precomputing the run while the UI is waiting for the result, in
+/// milliseconds.
 const COMPUTE_AHEAD_MS: f64 = 32.0;
 
 impl App {
@@ -65,7 +68,8 @@ impl App {
         }
         if !self.player.playing() {
             self.show_breakpoint_hit(cx);
-            // If a built-in scenario was merely watched to its end, keep its name in the URL instead of writing a link.
+            // If a built-in scenario was merely watched to its end, keep its name in the URL
+            // instead of writing a link.
             if !self.frame.at_end()
                 || switchyard::link::is_link(&self.last_fragment)
                 || self.last_fragment.is_empty()
@@ -77,17 +81,20 @@ impl App {
         panels_due
     }
 
-    /// Precomputes the run for part of a frame. Returns whether the computation has just reached the end.
+    /// Precomputes the run for part of a frame. Returns whether the computation has just reached
+    /// the end.
     fn compute_ahead(&mut self) -> bool {
         let start_ms = browser::now_ms();
-        // Use the larger budget when nothing is being drawn (paused), or when a changed knob or the builder needs the result.
+        // Use the larger budget when nothing is being drawn (paused), or when a changed knob or the
+        // builder needs the result.
         let is_awaited =
             !self.player.playing() || self.ui.knob.is_some() || self.ui.builder.is_some();
         let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATING_MS };
         self.player.work_ahead(|| browser::now_ms() - start_ms > budget_ms)
     }
 
-    /// Redraws the picture between two renderings of the page, using at most half of the wall-clock time.
+    /// Redraws the picture between two renderings of the page, using at most half of the wall-clock
+    /// time.
     fn animate_picture(&mut self) {
         let start_ms = browser::now_ms();
         if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
@@ -96,7 +103,8 @@ impl App {
         self.next_picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
     }
 
-    /// Requests the next animation frame during playback, while lanes catch up, and while the run is being precomputed.
+    /// Requests the next animation frame during playback, while lanes catch up, and while the run
+    /// is being precomputed.
     pub(super) fn request_frame(&mut self) {
         if self.player.playing() {
             self.animation_frame.request();

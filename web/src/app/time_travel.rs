@@ -69,7 +69,8 @@ impl App {
     pub(super) fn explain_event(&mut self, seq: Seq) {
         self.visit_event(seq);
         self.ui_mut().explained_event = Some(seq);
-        // The drawer and narrow layouts show one pane at a time, so switch to the inspector, which lists the causes.
+        // The drawer and narrow layouts show one pane at a time, so switch to the inspector, which
+        // lists the causes.
         if browser::has_drawer()
             || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage
         {
@@ -135,7 +136,8 @@ impl App {
         }
     }
 
-    /// Reports the breakpoint that just paused the run, if any, and selects the event that triggered it.
+    /// Reports the breakpoint that just paused the run, if any, and selects the event that
+    /// triggered it.
     pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
         let Some((condition, seq)) = self.player.take_stop_hit() else { return };
         self.player.note_stop(&condition, seq);

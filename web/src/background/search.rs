@@ -1,4 +1,5 @@
-//! A search for the smallest value of a parameter that meets a goal, with its trials spread over several web workers.
+//! A search for the smallest value of a parameter that meets a goal, with its trials spread over
+//! several web workers.
 
 use super::{BackgroundWorker, Job, WorkerMessage};
 use switchyard::race::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial};
@@ -35,7 +36,8 @@ impl SearchPool {
         pool.dispatch_trials().map(|_| pool)
     }
 
-    /// Records the `outcome` of `trial` and dispatches further trials. Returns the estimated progress from 0 to 1, or `None` once the search is complete.
+    /// Records the `outcome` of `trial` and dispatches further trials. Returns the estimated
+    /// progress from 0 to 1, or `None` once the search is complete.
     ///
     /// # Errors
     /// Returns an error if the search rejects the outcome or a trial cannot be sent.
@@ -56,7 +58,8 @@ impl SearchPool {
         Ok((pending > 0).then(|| done / (done + pending as f64)))
     }
 
-    /// Sends pending trials to idle workers. Returns the number of pending trials, including the running ones.
+    /// Sends pending trials to idle workers. Returns the number of pending trials, including the
+    /// running ones.
     fn dispatch_trials(&mut self) -> Result<usize, String> {
         let mut pending = self.search.due();
         let count = pending.len();

@@ -1,4 +1,5 @@
-//! The dashboard of batch jobs and their queues: under the stage, and at the top of the metrics panel.
+//! The dashboard of batch jobs and their queues: under the stage, and at the top of the metrics
+//! panel.
 
 use super::resilience;
 use crate::state::Scene;
@@ -13,7 +14,8 @@ const STYLESHEET: &str = include_str!("batch/style.css");
 /// Maximum number of jobs listed. If there are more, only waiting and running jobs are listed.
 const JOBS_MAX: usize = 12;
 
-/// Renders the dashboard below the stage while the panels are closed, unless another dashboard is shown there.
+/// Renders the dashboard below the stage while the panels are closed, unless another dashboard is
+/// shown there.
 pub(crate) fn board(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {

@@ -1,4 +1,5 @@
-//! The autoscaling dashboard, which shows cluster size, cost and data placement over time. It appears below the stage or at the top of the metrics panel.
+//! The autoscaling dashboard, which shows cluster size, cost and data placement over time. It
+//! appears below the stage or at the top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;
@@ -16,7 +17,8 @@ const STYLESHEET: &str = include_str!("elastic/style.css");
 /// Minimum span of a chart's time axis, unless the run itself is shorter.
 const AXIS_END_MIN: Time = Time(15_000_000);
 
-/// Renders the dashboard below the stage while the panels are closed, unless the resilience dashboard is shown there.
+/// Renders the dashboard below the stage while the panels are closed, unless the resilience
+/// dashboard is shown there.
 pub(crate) fn board(scene: &Scene) -> Html {
     html! {
         if !scene.ui.shows_details() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {

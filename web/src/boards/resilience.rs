@@ -1,4 +1,5 @@
-//! Views of resilience: the dashboard below the stage, the sections of its panel, and the client indicators on the stage.
+//! Views of resilience: the dashboard below the stage, the sections of its panel, and the client
+//! indicators on the stage.
 //!
 //! | module | shows |
 //! | --- | --- |
@@ -62,7 +63,8 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
     }
 }
 
-/// Renders the chart that a race lane shows instead of its tasks. The request charts of `all_lanes` share one scale.
+/// Renders the chart that a race lane shows instead of its tasks. The request charts of `all_lanes`
+/// share one scale.
 pub fn lane_chart<'a>(
     scene: &Scene,
     lane: &Metrics,

@@ -15,7 +15,8 @@ use yew::Callback;
 /// Maximum width or height of a bitmap in pixels, which is about the limit that browsers support.
 const SIDE_MAX: u32 = 16_000;
 
-/// Returns `svg` as a `data:` URL. The page's Content Security Policy only allows images from its own origin and from such URLs.
+/// Returns `svg` as a `data:` URL. The page's Content Security Policy only allows images from its
+/// own origin and from such URLs.
 pub fn data_url(svg: &str) -> String {
     format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(svg)))
 }

@@ -1,4 +1,5 @@
-//! Branches (alternative histories of a run): their names, the tree below the timeline, and the dialog that lists them.
+//! Branches (alternative histories of a run): their names, the tree below the timeline, and the
+//! dialog that lists them.
 
 use crate::browser;
 use crate::state::action::ActionContext;
@@ -92,7 +93,8 @@ pub fn action_label(lang: Lang, action: &Deed) -> String {
     lang.translate(text).to_owned()
 }
 
-/// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other.
+/// Returns the time at which `other` diverges from `current`: the first input that only one of them
+/// has, or the point at which one was forked from the other.
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
     let shared = current
         .inputs
@@ -118,7 +120,8 @@ pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
         .unwrap_or(current.known_until.min(other.known_until))
 }
 
-/// Renders the other branches below the timeline, each starting where it diverges from the current one. Clicking a branch switches to it.
+/// Renders the other branches below the timeline, each starting where it diverges from the current
+/// one. Clicking a branch switches to it.
 pub fn tree(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else {
@@ -222,11 +225,13 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     }
 }
 
-/// Returns a callback that seeks to the time under the pointer. The element that matches `selector` (the rail) spans the time from zero to `end_time`.
+/// Returns a callback that seeks to the time under the pointer. The element that matches `selector`
+/// (the rail) spans the time from zero to `end_time`.
 pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callback<PointerEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |event: PointerEvent| {
-        // Yew attaches the listener to the page's root, so the event's `currentTarget` is not the rail.
+        // Yew attaches the listener to the page's root, so the event's `currentTarget` is not the
+        // rail.
         let ancestor = event
             .target_dyn_into::<web_sys::Element>()
             .and_then(|target| target.closest(selector).ok());
@@ -238,14 +243,16 @@ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callbac
         let mark = event
             .target_dyn_into::<web_sys::Element>()
             .and_then(|target| target.closest("[data-seek]").ok()?);
-        // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends above the pointer.
+        // Browsers redirect a touch on the rail to the nearest marker, so ignore a marker that ends
+        // above the pointer.
         let mark = mark
             .filter(|mark| f64::from(event.client_y()) <= mark.get_bounding_client_rect().bottom());
         if let Some(at) = mark.and_then(|mark| mark.get_attribute("data-seek")?.parse().ok()) {
             return emit.emit(Command::Seek(Time(at)));
         }
         if !is_move {
-            // Keeps the drag when the pointer leaves the rail; without it dragging still works above the rail.
+            // Keeps the drag when the pointer leaves the rail; without it dragging still works
+            // above the rail.
             let _ = rail.set_pointer_capture(event.pointer_id());
         }
         let rect = rail.get_bounding_client_rect();
@@ -255,7 +262,8 @@ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callbac
     })
 }
 
-/// Renders the branch selector, the button for the branches dialog and the compare button. Renders nothing if there is only one branch.
+/// Renders the branch selector, the button for the branches dialog and the compare button. Renders
+/// nothing if there is only one branch.
 pub fn chooser(scene: &Scene) -> Html {
     let frame = &scene.frame;
     if frame.branches.len() < 2 {

@@ -1,4 +1,5 @@
-//! The breakpoints dialog: conditions that pause the run, and jumps to the previous or next event of a category.
+//! The breakpoints dialog: conditions that pause the run, and jumps to the previous or next event
+//! of a category.
 
 use crate::state::{Command, Direction, Scene};
 use crate::widgets::dialog::Modal;

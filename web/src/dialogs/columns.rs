@@ -7,7 +7,8 @@ use crate::widgets::form::chooser;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// The selectable columns, each with its key, label and test ID. The job table has only the first [`JOB_COLUMN_COUNT`].
+/// The selectable columns, each with its key, label and test ID. The job table has only the first
+/// [`JOB_COLUMN_COUNT`].
 const COLUMNS: [(&str, Text, &str); 11] = [
     ("length", Text::ColumnsLength, "column-length"),
     ("arrival", Text::JobsArrival, "column-arrival"),

@@ -1,4 +1,5 @@
-//! The scenario editor, with line numbers, the first error marked at its line, and links to the manual. Until the text is applied, the run continues and the text is saved as a draft.
+//! The scenario editor, with line numbers, the first error marked at its line, and links to the
+//! manual. Until the text is applied, the run continues and the text is saved as a draft.
 
 use crate::state::draft::Draft;
 use crate::state::{Command, Scene};
@@ -16,7 +17,8 @@ pub struct Editor {
     text: String,
     /// The YAML of the current run, including manual inputs.
     original: String,
-    /// The YAML of the scenario without manual inputs, which identifies the scenario that a draft belongs to.
+    /// The YAML of the scenario without manual inputs, which identifies the scenario that a draft
+    /// belongs to.
     base: String,
     draft_key: String,
     /// Whether the browser stored the last edit.
@@ -42,7 +44,8 @@ impl Component for Editor {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        // Preload the interpreter: the text may come to contain a script, and is parsed on every keystroke.
+        // Preload the interpreter: the text may come to contain a script, and is parsed on every
+        // keystroke.
         wasm_bindgen_futures::spawn_local(switchyard_interpreter::preload());
         let session = cx.props().frame.session();
         let base = session.config().to_yaml();

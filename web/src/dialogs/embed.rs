@@ -42,7 +42,8 @@ const RUN_FILE: &str = "switchyard-figure.txt";
 /// The location of the still picture that is shown before the embedded player starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureLocation {
-    /// The Switchyard site, which hosts a picture of each built-in scenario. Many learning management systems accept no other location.
+    /// The Switchyard site, which hosts a picture of each built-in scenario. Many learning
+    /// management systems accept no other location.
     Site,
     /// A `data:` URL in the snippet.
     Inline,
@@ -60,7 +61,8 @@ impl PictureLocation {
     }
 }
 
-/// Download sizes for a visitor of the host page, in bytes as a static host sends them. The build writes them to `embed/sizes.json`.
+/// Download sizes for a visitor of the host page, in bytes as a static host sends them. The build
+/// writes them to `embed/sizes.json`.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Deserialize)]
 pub struct Sizes {
     /// Size of the custom element's script, which is fetched before the player is started.
@@ -269,7 +271,8 @@ impl Component for EmbedDialog {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // The dialog uses the simulated time at which it was opened, so new frames do not affect it.
+        // The dialog uses the simulated time at which it was opened, so new frames do not affect
+        // it.
         cx.props().ui != old.ui
     }
 
@@ -312,7 +315,8 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
 }
 
 impl EmbedDialog {
-    /// Returns the chosen options. If the run is too long to appear in the host page, they refer to a file next to that page.
+    /// Returns the chosen options. If the run is too long to appear in the host page, they refer to
+    /// a file next to that page.
     fn options(&self) -> EmbedOptions {
         let (scenario, at) = match self.key {
             Some(key) => {
@@ -340,14 +344,16 @@ impl EmbedDialog {
         if self.starts_now { &self.link_at_now } else { &self.link_at_start }
     }
 
-    /// Returns whether the run must be a file next to the host page. Only the custom element can fetch such a file; an iframe cannot.
+    /// Returns whether the run must be a file next to the host page. Only the custom element can
+    /// fetch such a file; an iframe cannot.
     fn is_sibling_file(&self) -> bool {
         self.form == SnippetForm::Element
             && self.key.is_none()
             && self.run_link().len() > share::FRAGMENT_MAX
     }
 
-    /// Returns the run's URL in the playground, or an empty string if the run is too long for a link.
+    /// Returns the run's URL in the playground, or an empty string if the run is too long for a
+    /// link.
     fn playground_url(&self) -> String {
         if self.run_link().len() > share::FRAGMENT_MAX {
             String::new()
@@ -400,7 +406,8 @@ impl EmbedDialog {
         snippet.markup()
     }
 
-    /// Requests a still picture with the chosen options from the worker, which is fetched on first use.
+    /// Requests a still picture with the chosen options from the worker, which is fetched on first
+    /// use.
     fn draw(&mut self, cx: &Context<Self>) {
         let colour_scheme =
             if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };

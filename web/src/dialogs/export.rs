@@ -1,6 +1,8 @@
-//! The export dialog. It saves figures and data for the simulated time at which it was opened, and an interval of the run as a [`clip`].
+//! The export dialog. It saves figures and data for the simulated time at which it was opened, and
+//! an interval of the run as a [`clip`].
 //!
-//! The background worker generates the files, and a figure is previewed before it is saved. A run yields the same file as with `switchyard-site figure`, byte for byte.
+//! The background worker generates the files, and a figure is previewed before it is saved. A run
+//! yields the same file as with `switchyard-site figure`, byte for byte.
 
 mod clip;
 
@@ -187,7 +189,8 @@ impl Component for Export {
 }
 
 impl Export {
-    /// Returns a request with the current options. `output_key` is the key of a figure kind or the extension of a data format.
+    /// Returns a request with the current options. `output_key` is the key of a figure kind or the
+    /// extension of a data format.
     fn build_request(&self, cx: &Context<Self>, output_key: &str) -> ExportRequest {
         ExportRequest {
             run: self.run.clone(),

@@ -1,6 +1,9 @@
-//! The exercise maker: a form that turns the current run into an exercise, a prediction question or a code exercise. The result is offered as a link, an embed snippet and a file.
+//! The exercise maker: a form that turns the current run into an exercise, a prediction question or
+//! a code exercise. The result is offered as a link, an embed snippet and a file.
 //!
-//! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields report a change when editing ends, not on every keystroke, because each change runs the whole scenario.
+//! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields
+//! report a change when editing ends, not on every keystroke, because each change runs the whole
+//! scenario.
 
 mod bilingual;
 mod code;
@@ -243,7 +246,8 @@ impl ExerciseMaker {
         }
     }
 
-    /// Returns an iframe snippet for `assignment`. An iframe is used because learning management systems reject scripts, and because it needs no separate still picture.
+    /// Returns an iframe snippet for `assignment`. An iframe is used because learning management
+    /// systems reject scripts, and because it needs no separate still picture.
     fn iframe_snippet(&self, assignment: &Assignment) -> String {
         let options = EmbedOptions {
             embed: EmbedLayout::STAGE,

@@ -60,7 +60,8 @@ pub fn menu(scene: &Scene) -> Html {
     }
 }
 
-/// Returns a callback that closes the menu and sends `command`. Commands do not close the menu by themselves, because timers and browser storage also send them.
+/// Returns a callback that closes the menu and sends `command`. Commands do not close the menu by
+/// themselves, because timers and browser storage also send them.
 fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |_| {

@@ -1,6 +1,9 @@
 //! The command palette: a fuzzy search over all `ACTIONS` and all navigation targets.
 //!
-//! The palette is a combobox with a list box. The cursor stays in the field, the arrow keys move the highlight, Enter runs the highlighted entry and Escape closes it. The palette has no page index of its own: the results of the site search follow the best matches. Unavailable actions come last, with the reason.
+//! The palette is a combobox with a list box. The cursor stays in the field, the arrow keys move
+//! the highlight, Enter runs the highlighted entry and Escape closes it. The palette has no page
+//! index of its own: the results of the site search follow the best matches. Unavailable actions
+//! come last, with the reason.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, Selected};
@@ -96,7 +99,8 @@ impl Component for Palette {
                     cx.link().send_future(async { Msg::Found(query, found.await) });
                 }
             }
-            // Ignore stale results, and do not reorder the entries once the user has moved the highlight.
+            // Ignore stale results, and do not reorder the entries once the user has moved the
+            // highlight.
             Msg::Found(query, _) if query != self.query || self.highlighted > 0 => return false,
             Msg::Found(query, pages) => self.entries = entries(scene, &query, &pages),
             Msg::Move(offset) => {
@@ -139,7 +143,8 @@ impl Component for Palette {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // New frames need no rendering, because an action's availability is checked again when it is chosen.
+        // New frames need no rendering, because an action's availability is checked again when it
+        // is chosen.
         cx.props().ui != old.ui
     }
 
@@ -212,7 +217,8 @@ impl Palette {
     }
 }
 
-/// Returns the entries that match `query`, with the best matches first and unavailable actions last.
+/// Returns the entries that match `query`, with the best matches first and unavailable actions
+/// last.
 fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     let mut ranks: [Vec<Entry>; 2 * RANK_MAX as usize] = Default::default();
     let mut add_entry = |entry: Entry| {
@@ -331,7 +337,8 @@ fn search_entry(page: &JsValue) -> Option<Entry> {
     })
 }
 
-/// Returns how well the lower-case `query` matches `label` or `alias`: 0 if each query word starts a word, 1 if each is a substring, 2 if each is a subsequence, and `None` otherwise.
+/// Returns how well the lower-case `query` matches `label` or `alias`: 0 if each query word starts
+/// a word, 1 if each is a substring, 2 if each is a subsequence, and `None` otherwise.
 fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     let label = label.to_ascii_lowercase();
     let rank_against = |text: &str| {

@@ -1,4 +1,5 @@
-//! The dialog that lists saved runs, each with its name, description and actions. A deleted run can be restored for as long as the dialog stays open.
+//! The dialog that lists saved runs, each with its name, description and actions. A deleted run can
+//! be restored for as long as the dialog stays open.
 
 mod pictures;
 
@@ -108,7 +109,8 @@ impl Component for SavedRunsDialog {
                     let deletion = store::delete(&[id]).await;
                     link.send_message(match (text, deletion) {
                         (Ok(text), Ok(())) => Msg::Deleted(Box::new((entry, text))),
-                        // A run whose link is missing cannot be restored, and could not have been opened either.
+                        // A run whose link is missing cannot be restored, and could not have been
+                        // opened either.
                         (Err(error), _) | (_, Err(error)) => Msg::Done(Err(error)),
                     });
                 });

@@ -1,6 +1,7 @@
 //! The causal chain of an event: its decision, and links to its causes back to an input.
 //!
-//! The chain stays unchanged while the user follows it. Clicking a step changes the time and the selection, but not the event being explained.
+//! The chain stays unchanged while the user follows it. Clicking a step changes the time and the
+//! selection, but not the event being explained.
 
 use super::decision_card;
 use crate::state::{Command, Scene};
@@ -24,7 +25,8 @@ pub(super) struct Props {
     pub explained: Seq,
 }
 
-/// Renders the causes of the event being explained. The causes of an event never change, so they are memoised.
+/// Renders the causes of the event being explained. The causes of an event never change, so they
+/// are memoised.
 #[component]
 pub(super) fn CauseChain(props: &Props) -> Html {
     let Props { scene, explained } = props;
@@ -70,7 +72,8 @@ fn event(scene: &Scene, explained: Seq) -> Html {
 }
 
 fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
-    // Each link stores its relation to the next (earlier) link, and that relation labels the earlier one.
+    // Each link stores its relation to the next (earlier) link, and that relation labels the
+    // earlier one.
     let steps: Vec<(EdgeKind, &Link)> = chain
         .links
         .iter()

@@ -1,4 +1,5 @@
-//! The card that explains a decision: the rule, the scores that it compared, and the verdict on each candidate. All kinds of decision use this card.
+//! The card that explains a decision: the rule, the scores that it compared, and the verdict on
+//! each candidate. All kinds of decision use this card.
 
 use super::funnel::FunnelCard;
 use crate::state::{Command, Scene};
@@ -16,7 +17,8 @@ use yew::{Html, classes, html};
 /// Maximum number of candidates on a card.
 const CANDIDATES_MAX: usize = 8;
 
-/// Renders the card for the event `seq`. Renders nothing if the event is not a decision or is no longer in the trace.
+/// Renders the card for the event `seq`. Renders nothing if the event is not a decision or is no
+/// longer in the trace.
 pub fn card(scene: &Scene, seq: Seq) -> Html {
     let frame = &scene.frame;
     let session = frame.session();
@@ -133,7 +135,8 @@ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_cou
     }
 }
 
-/// Returns the caption that names the scores. If a search produced a plan, the scores refer to the whole plan.
+/// Returns the caption that names the scores. If a search produced a plan, the scores refer to the
+/// whole plan.
 fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[Candidate]) -> String {
     let score_name = lang.translate(score_kind.name());
     if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {

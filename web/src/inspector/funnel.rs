@@ -1,4 +1,5 @@
-//! A placement decision shown as a funnel: how many nodes passed each filter, how each plugin scored them, and which node was chosen.
+//! A placement decision shown as a funnel: how many nodes passed each filter, how each plugin
+//! scored them, and which node was chosen.
 //!
 //! The explanation is computed once for each decision, however often the page is rendered.
 
@@ -24,10 +25,12 @@ pub(super) struct Props {
     pub seq: Seq,
 }
 
-/// The most recently computed funnel, keyed by the session's edition and the decision's sequence number.
+/// The most recently computed funnel, keyed by the session's edition and the decision's sequence
+/// number.
 type CachedFunnel = Option<((u64, Seq), Rc<FunnelView>)>;
 
-/// Renders the funnel of a decision. Renders nothing if the decision did not use filters and scoring plugins, is no longer retained, or lies in the future.
+/// Renders the funnel of a decision. Renders nothing if the decision did not use filters and
+/// scoring plugins, is no longer retained, or lies in the future.
 #[component]
 pub(super) fn FunnelCard(props: &Props) -> Html {
     let Props { scene, seq } = props;
@@ -43,7 +46,8 @@ pub(super) fn FunnelCard(props: &Props) -> Html {
     })
 }
 
-/// Renders the funnel that the waiting `task` would get if it were placed now. Returns `None` if the kube-scheduler's rules do not apply to the task, and during playback of a large cluster.
+/// Renders the funnel that the waiting `task` would get if it were placed now. Returns `None` if
+/// the kube-scheduler's rules do not apply to the task, and during playback of a large cluster.
 pub(super) fn placement_preview(scene: &Scene, task: TaskId) -> Option<Html> {
     // The preview repeats the placement, so a large cluster only gets it while paused.
     if scene.frame.playing && scene.frame.view.workers.len() > CHECKED_NODES_MAX {
@@ -113,7 +117,9 @@ fn tie(scene: &Scene, funnel: &FunnelView) -> Html {
     }
 }
 
-/// Renders the score table, with a row per plugin and a column per node, best node first. Each cell shows the plugin's contribution to the node's total and its derivation. Names and totals stay visible however many nodes there are.
+/// Renders the score table, with a row per plugin and a column per node, best node first. Each cell
+/// shows the plugin's contribution to the node's total and its derivation. Names and totals stay
+/// visible however many nodes there are.
 fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
     let scored = funnel.nodes.iter().filter_map(|node| match &node.outcome {
         Outcome::Scored { plugins, total } => {

@@ -37,7 +37,8 @@ pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
     html! { <div><dt>{ name }</dt><dd>{ value.into() }</dd></div> }
 }
 
-/// Renders a button for each action in `keys`. An unavailable action shows the reason in its tooltip.
+/// Renders a button for each action in `keys`. An unavailable action shows the reason in its
+/// tooltip.
 pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
     let action_context = ActionContext::new(&scene.frame, &scene.ui);
     let buttons = keys.iter().filter_map(|key| actions::action(key)).map(|action| {
@@ -55,7 +56,8 @@ pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
     html! { <div class="verbs">{ for buttons }</div> }
 }
 
-/// Renders a node's `main` actions, with `secondary` in a collapsed section. The actions appear below the node's state and do not move when it changes, but come first in tab order.
+/// Renders a node's `main` actions, with `secondary` in a collapsed section. The actions appear
+/// below the node's state and do not move when it changes, but come first in tab order.
 pub(super) fn node_actions(scene: &Scene, main: &[&'static str], secondary: Option<Html>) -> Html {
     html! {
         if !main.is_empty() {

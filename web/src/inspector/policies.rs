@@ -1,4 +1,6 @@
-//! Controls for changing the active policies during a run: a selector for each policy family and a control for each parameter. They are generated from the core's policy tables, so a new policy needs no change to this file.
+//! Controls for changing the active policies during a run: a selector for each policy family and a
+//! control for each parameter. They are generated from the core's policy tables, so a new policy
+//! needs no change to this file.
 
 use super::parts::action_buttons;
 use crate::browser;
@@ -22,7 +24,8 @@ use switchyard_picture::text::{Lang, Text, param_help, param_name, policy_name, 
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
-/// Renders a selector for each policy family. Placement is only shown under late binding, where tasks wait for a node with free capacity.
+/// Renders a selector for each policy family. Placement is only shown under late binding, where
+/// tasks wait for a node with free capacity.
 pub fn policies(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let lang = scene.ui.lang;
@@ -56,7 +59,8 @@ pub fn policies(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the button that opens the script editor for `role`, if the role has an effect in this run.
+/// Renders the button that opens the script editor for `role`, if the role has an effect in this
+/// run.
 pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
     html! { if scene.frame.session().scenario().suits(role) { { editor_button(scene, role, "write") } } }
 }
@@ -141,10 +145,12 @@ pub struct Props {
     pub policy: PolicyView,
     /// The page's language.
     pub lang: Lang,
-    /// Prefix of the test IDs, for a page with several choosers of one family. Setting it also collapses the parameters.
+    /// Prefix of the test IDs, for a page with several choosers of one family. Setting it also
+    /// collapses the parameters.
     #[prop_or_default]
     pub prefix: Option<String>,
-    /// Whether the first parameters stay visible despite `prefix`, and durations are picked from a list so that no typing is needed.
+    /// Whether the first parameters stay visible despite `prefix`, and durations are picked from a
+    /// list so that no typing is needed.
     #[prop_or_default]
     pub uses_pickers: bool,
     /// Keys of further parameters that stay visible when `uses_pickers` is set.
@@ -209,7 +215,8 @@ pub fn Chooser(props: &Props) -> Html {
     }
 }
 
-/// Returns a view of the policy that `input` activates, if it sets a queue, balance, placement or prediction policy.
+/// Returns a view of the policy that `input` activates, if it sets a queue, balance, placement or
+/// prediction policy.
 pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     match input {
         Input::SetQueue(policy) => Some(PolicyView::from_policy(policy)),
@@ -220,7 +227,8 @@ pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     }
 }
 
-/// Returns the policy in `view` with the parameter `key` set to `value`, or `None` if the value is invalid.
+/// Returns the policy in `view` with the parameter `key` set to `value`, or `None` if the value is
+/// invalid.
 pub(crate) fn with_param<F: Family>(
     view: &PolicyView,
     key: &str,
@@ -238,7 +246,8 @@ pub(crate) fn with_param<F: Family>(
 const DURATIONS_MS: [u64; 12] =
     [0, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000, 60_000];
 
-/// Renders a list of preset values for a duration parameter, and the normal control for any other parameter.
+/// Renders a list of preset values for a duration parameter, and the normal control for any other
+/// parameter.
 fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
     let Value::Duration(current) = value else { return control(id, param, value, set) };
     let durations = DURATIONS_MS

@@ -93,7 +93,8 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     }
 }
 
-/// Renders the node's membership status according to the leader (or to the node, if there is no leader), and the actions that change it.
+/// Renders the node's membership status according to the leader (or to the node, if there is no
+/// leader), and the actions that change it.
 fn members(scene: &Scene, node: &ControlView) -> Html {
     let names = |set: ReplicaSet| {
         set.iter().map(|id| scene.frame.replica_name(id)).collect::<Vec<_>>().join(" ")

@@ -1,4 +1,5 @@
-//! Controls for the clients' timeouts and for the six families of resilience policies, generated from the core's policy tables.
+//! Controls for the clients' timeouts and for the six families of resilience policies, generated
+//! from the core's policy tables.
 
 use super::policies::{PolicyTable, control, editor_link, with_param};
 use crate::boards::resilience;
@@ -13,7 +14,8 @@ use switchyard::view::PolicyView;
 use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 
-/// Renders the inspector's resilience section, which is collapsed if the run uses no resilience features.
+/// Renders the inspector's resilience section, which is collapsed if the run uses no resilience
+/// features.
 pub fn section(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_ref();
     let session = scene.frame.session();
@@ -76,7 +78,8 @@ pub struct ResilienceForm<'a> {
 }
 
 impl ResilienceForm<'_> {
-    /// Renders the controls of all families and the client settings. The standby family is only included if `has_spares` is set.
+    /// Renders the controls of all families and the client settings. The standby family is only
+    /// included if `has_spares` is set.
     pub fn all(&self, policies: &Policies, has_spares: bool) -> Html {
         let timeout = policies.detect.as_ref().and_then(|detect| {
             let mut policy = Policy::new("fixed_timeout")?;
@@ -136,7 +139,8 @@ impl ResilienceForm<'_> {
         html! { <label class="field"><span>{ self.lang.translate(label) }</span>{ control(&format!("{}client", self.prefix), param, value, &set) }</label> }
     }
 
-    /// Renders a selector for each active policy of a family, and an empty one if there are fewer than `max`.
+    /// Renders a selector for each active policy of a family, and an empty one if there are fewer
+    /// than `max`.
     fn family<F: Family>(
         &self,
         label: Text,
@@ -184,7 +188,8 @@ impl ResilienceForm<'_> {
         html! { <div class="family">{ for (0..max.min(policies.len() + 1)).filter_map(slot) }</div> }
     }
 
-    /// Renders one policy selector with its parameters. `none_label` is the label of the "no policy" option, if that option is offered.
+    /// Renders one policy selector with its parameters. `none_label` is the label of the "no
+    /// policy" option, if that option is offered.
     fn slot(
         &self,
         (label, id): (Text, String),

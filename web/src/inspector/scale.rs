@@ -1,4 +1,5 @@
-//! The size of the default scenario: one slider from 5 to 5,000 workers, and what each size costs in messages.
+//! The size of the default scenario: one slider from 5 to 5,000 workers, and what each size costs
+//! in messages.
 
 use crate::state::{Command, Scene};
 use crate::widgets::draft::DraftInput;
@@ -37,7 +38,8 @@ pub(super) enum Msg {
     Measure,
 }
 
-/// The cluster size slider and the chart of message rates. Once the chart is expanded, one size is measured between renders, smallest first.
+/// The cluster size slider and the chart of message rates. Once the chart is expanded, one size is
+/// measured between renders, smallest first.
 pub(super) struct Scale {
     open: bool,
     scenario: Option<Scenario>,

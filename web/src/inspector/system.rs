@@ -22,7 +22,8 @@ use switchyard_picture::wording::{
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};
 
-/// Renders the inspector when nothing is selected: the scenario, the task counts, the policies and the available actions.
+/// Renders the inspector when nothing is selected: the scenario, the task counts, the policies and
+/// the available actions.
 pub(super) fn system(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let key = scene
@@ -53,13 +54,15 @@ pub(super) fn system(scene: &Scene) -> Html {
     }
 }
 
-/// Returns whether the scenario can have tasks. A scenario with only a control plane or only containers has neither tasks nor scheduling policies for them.
+/// Returns whether the scenario can have tasks. A scenario with only a control plane or only
+/// containers has neither tasks nor scheduling policies for them.
 fn has_work(scene: &Scene) -> bool {
     let view = &scene.frame.view;
     !view.classes.is_empty() || !view.workers.is_empty() && view.services.is_empty()
 }
 
-/// Renders the run's fingerprint, a hash that distinguishes runs. The value is only shown while paused, because it changes with every event.
+/// Renders the run's fingerprint, a hash that distinguishes runs. The value is only shown while
+/// paused, because it changes with every event.
 fn fingerprint(scene: &Scene) -> Html {
     let content = if scene.frame.playing {
         html! { <p class="soft">{ scene.translate(Text::FingerprintPaused) }</p> }
@@ -134,7 +137,8 @@ const CONTROL_ACTIONS: &[&str] = &[
     "protocols",
 ];
 
-/// Renders the invariants that are checked after every step of a replicated control plane, and whether each holds.
+/// Renders the invariants that are checked after every step of a replicated control plane, and
+/// whether each holds.
 fn invariants(scene: &Scene) -> Html {
     if scene.frame.view.control.is_empty() {
         return html! {};
@@ -190,7 +194,9 @@ fn invariants(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the in-flight messages with buttons to drop, hold or deliver them. They are only shown while paused, because they would otherwise vanish too quickly. Each link is limited to its first few messages, so that a busy link does not hide the others.
+/// Renders the in-flight messages with buttons to drop, hold or deliver them. They are only shown
+/// while paused, because they would otherwise vanish too quickly. Each link is limited to its first
+/// few messages, so that a busy link does not hide the others.
 fn messages(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let mut counts_by_link: BTreeMap<(Site, Site), usize> = BTreeMap::new();

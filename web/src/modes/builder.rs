@@ -1,4 +1,5 @@
-//! The system builder: a live, editable diagram of the service tiers, with the goal below it and the selected part's controls next to it.
+//! The system builder: a live, editable diagram of the service tiers, with the goal below it and
+//! the selected part's controls next to it.
 
 mod controls;
 mod diagram;

@@ -1,6 +1,8 @@
-//! Analysis of the user's own Kubernetes cluster: why a pod is pending, what a change would cause, how many more pods fit, and which nodes repacking would free.
+//! Analysis of the user's own Kubernetes cluster: why a pod is pending, what a change would cause,
+//! how many more pods fit, and which nodes repacking would free.
 //!
-//! The background worker reads the files, holds the cluster and answers queries; the page only renders the answers. The files' contents are never uploaded, stored or written into the URL.
+//! The background worker reads the files, holds the cluster and answers queries; the page only
+//! renders the answers. The files' contents are never uploaded, stored or written into the URL.
 //!
 //! | module | what it is |
 //! | --- | --- |
@@ -31,7 +33,8 @@ pub fn cluster(scene: &Scene, dump: &ClusterDump) -> Html {
     html! { <view::View scene={scene.clone()} dump={dump.clone()} /> }
 }
 
-/// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled while the cluster view hides it, so that the arrow keys and the space bar scroll.
+/// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled
+/// while the cluster view hides it, so that the arrow keys and the space bar scroll.
 pub fn allows_shortcut(action: &Action) -> bool {
     !browser::element_exists("cluster")
         || ["help", "palette", "language", "share", "back"].contains(&action.key)

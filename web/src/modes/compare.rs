@@ -1,4 +1,5 @@
-//! Comparison of two branches of a run at the same simulated time: their first difference, a stage for each, and their current differences.
+//! Comparison of two branches of a run at the same simulated time: their first difference, a stage
+//! for each, and their current differences.
 //!
 //! The view replaces the stage and the panels. The playback controls move both branches.
 
@@ -53,7 +54,8 @@ pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
     }
 }
 
-/// Returns CSS that outlines the tasks whose location or running state differs between the branches.
+/// Returns CSS that outlines the tasks whose location or running state differs between the
+/// branches.
 fn task_style(contrast: &Contrast) -> String {
     let marks = contrast
         .tasks
@@ -74,7 +76,8 @@ fn side_badge(index: usize) -> Html {
     html! { <span class={format!("letter r-{index}")} aria-hidden="true">{ ["A", "B"][index] }</span> }
 }
 
-/// Renders the point where the branches diverge: the input that causes it, and the first event that differs.
+/// Renders the point where the branches diverge: the input that causes it, and the first event that
+/// differs.
 fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> Html {
     let input_labels =
         compared.inputs.each_ref().map(|step| step.as_ref().map(|step| input_label(&step.input)));
@@ -143,7 +146,8 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
     }
 }
 
-/// Renders the timeline of one branch: event density, markers, the divergence point and the playhead.
+/// Renders the timeline of one branch: event density, markers, the divergence point and the
+/// playhead.
 fn strip(scene: &Scene, compared: &ComparedBranch) -> Html {
     let end_time = scene.frame.timeline_end;
     let timeline = &scene.frame.timeline;
@@ -189,7 +193,8 @@ fn differences(scene: &Scene, names: &[String; 2]) -> Html {
     }
 }
 
-/// Renders `names`, which are the first of `count` items, and the number omitted. Renders nothing if there are none.
+/// Renders `names`, which are the first of `count` items, and the number omitted. Renders nothing
+/// if there are none.
 fn name_list(scene: &Scene, label: Text, names: Vec<String>, count: usize) -> Html {
     if names.is_empty() {
         return html! {};
@@ -202,7 +207,8 @@ fn name_list(scene: &Scene, label: Text, names: Vec<String>, count: usize) -> Ht
     }
 }
 
-/// Renders a metric's value in both branches, and the signed difference of the second from the first.
+/// Renders a metric's value in both branches, and the signed difference of the second from the
+/// first.
 fn metric_difference(scene: &Scene, metric: &Differs, names: &[String; 2]) -> Html {
     let value = |value: f64| {
         if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) }
@@ -223,7 +229,8 @@ fn metric_difference(scene: &Scene, metric: &Differs, names: &[String; 2]) -> Ht
     }
 }
 
-/// Renders the translated name of `metric`, or its key as used in scenario files if there is no translation.
+/// Renders the translated name of `metric`, or its key as used in scenario files if there is no
+/// translation.
 fn metric_name(scene: &Scene, metric: &'static str) -> Html {
     let text = match metric {
         "control.term" => Text::FigTerm,

@@ -1,6 +1,9 @@
-//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally the completion code.
+//! The sidebar of an exercise: the task, the allowed inputs, the progress on each goal, and finally
+//! the completion code.
 //!
-//! After each input, the run is graded all the way to its end (`Exercise::grade`). Each goal is ticked once playback arrives at the time at which it is reached. The completion code appears with the last tick.
+//! After each input, the run is graded all the way to its end (`Exercise::grade`). Each goal is
+//! ticked once playback arrives at the time at which it is reached. The completion code appears
+//! with the last tick.
 
 mod allowed_inputs;
 mod prediction;
@@ -74,7 +77,8 @@ pub fn hints(scene: &Scene, hints: &[Words]) -> Html {
     })
 }
 
-/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a number.
+/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a
+/// number.
 fn current_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     // A bound of 0 or 1 only tests whether something happened, which the goal's tick already shows.
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;

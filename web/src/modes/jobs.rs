@@ -1,6 +1,8 @@
-//! The job table for textbook CPU scheduling problems. Each keystroke updates a Gantt chart with waiting times, and a comparison of the same jobs under the other disciplines.
+//! The job table for textbook CPU scheduling problems. Each keystroke updates a Gantt chart with
+//! waiting times, and a comparison of the same jobs under the other disciplines.
 //!
-//! The view replaces the stage and the panels. The page's run is the run of these jobs under the chosen discipline, so links and exports work as for any other run.
+//! The view replaces the stage and the panels. The page's run is the run of these jobs under the
+//! chosen discipline, so links and exports work as for any other run.
 
 mod chart;
 mod grid;
@@ -146,7 +148,8 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
     }
 }
 
-/// Returns the URL of the teachers' homework page with this table filled in. See `static/teach/homework.js`.
+/// Returns the URL of the teachers' homework page with this table filled in. See
+/// `static/teach/homework.js`.
 fn homework(lang: Lang, jobs: &JobTable) -> String {
     let rows: Vec<_> = table::rows_of(&jobs.job_set().0)
         .iter()
@@ -171,7 +174,8 @@ fn homework(lang: Lang, jobs: &JobTable) -> String {
     )
 }
 
-/// Renders a row for each discipline, with its schedule as a strip and its averages. Clicking a row shows its full chart.
+/// Renders a row for each discipline, with its schedule as a strip and its averages. Clicking a row
+/// shows its full chart.
 fn compare(
     scene: &Scene,
     jobs: &JobTable,
@@ -236,7 +240,8 @@ fn fault(lang: Lang, fault: Fault) -> &'static str {
     })
 }
 
-/// Returns the results as tab-separated text for spreadsheets and documents: a row for each job, and the averages.
+/// Returns the results as tab-separated text for spreadsheets and documents: a row for each job,
+/// and the averages.
 pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
     let (set, _) = jobs.job_set();
     let schedule = set.solve(jobs.method).ok()??.schedule;

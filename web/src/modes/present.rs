@@ -1,6 +1,8 @@
-//! Presentation mode. The stage fills the screen below a caption that is large enough for a lecture hall, and a presenter's remote moves between cues (points at which playback pauses).
+//! Presentation mode. The stage fills the screen below a caption that is large enough for a lecture
+//! hall, and a presenter's remote moves between cues (points at which playback pauses).
 //!
-//! Before an outcome is shown, the caption poses it as a question, which remains until the run has answered it. Both question and answer depend only on the simulated time.
+//! Before an outcome is shown, the caption poses it as a question, which remains until the run has
+//! answered it. Both question and answer depend only on the simulated time.
 
 use super::protocols::rings;
 use crate::browser;
@@ -35,7 +37,8 @@ use switchyard_picture::wording::caption::{StageCaption, caption, election_capti
 use switchyard_picture::wording::decision;
 use yew::{Callback, Html, html};
 
-/// Width at which the Gantt chart is laid out, in CSS pixels. The chart is then scaled to the screen's width.
+/// Width at which the Gantt chart is laid out, in CSS pixels. The chart is then scaled to the
+/// screen's width.
 const CHART_WIDTH: f64 = 640.0;
 
 /// The style sheet for this mode's sizes, which is loaded when the mode begins.
@@ -59,7 +62,8 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
                     if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { scene_view(scene) } } else { { rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW_WORKERS {
-                        // In a small run without a control plane, the schedule is the main point of interest.
+                        // In a small run without a control plane, the schedule is the main point of
+                        // interest.
                         <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
                     }
                 </section>
@@ -70,7 +74,8 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
     }
 }
 
-/// Returns the caption above the stage, or `None` if a topic-specific picture supplies its own. Questions about leaders and workers only appear with the cluster stage.
+/// Returns the caption above the stage, or `None` if a topic-specific picture supplies its own.
+/// Questions about leaders and workers only appear with the cluster stage.
 fn stage_caption(scene: &Scene) -> Option<StageCaption> {
     let frame = &scene.frame;
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic);
@@ -169,7 +174,8 @@ fn leadership_changes(frame: &Frame, lang: Lang) -> String {
     if crashed { detail } else { text }
 }
 
-/// Returns the caption for a deciding event: the outcome, and either its reason or the current state.
+/// Returns the caption for a deciding event: the outcome, and either its reason or the current
+/// state.
 fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
     let frame = &scene.frame;
     let lang = scene.ui.lang;

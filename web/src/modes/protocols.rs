@@ -1,6 +1,10 @@
-//! Consensus protocols side by side: a ring of replicas for each, above a table that compares their terminology and costs.
+//! Consensus protocols side by side: a ring of replicas for each, above a table that compares their
+//! terminology and costs.
 //!
-//! The view replaces the stage if the scenario has `compare.with`. The `protocols` module of `switchyard_picture` computes the content, for both the page and still figures. `chooser` selects the protocols and deliberate mistakes, and `notice` warns that a protocol rule is deliberately broken.
+//! The view replaces the stage if the scenario has `compare.with`. The `protocols` module of
+//! `switchyard_picture` computes the content, for both the page and still figures. `chooser`
+//! selects the protocols and deliberate mistakes, and `notice` warns that a protocol rule is
+//! deliberately broken.
 
 mod chooser;
 mod lane;
@@ -81,7 +85,8 @@ fn selected(scene: &Scene) -> Option<&ControlView> {
     if let Selected::Replica(id) = scene.ui.selected { scene.frame.replica(id) } else { None }
 }
 
-/// Returns the label and command of the main button, which usually acts on the selected node, a crashed node, or each protocol's leader.
+/// Returns the label and command of the main button, which usually acts on the selected node, a
+/// crashed node, or each protocol's leader.
 fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
     let mut lanes = frame

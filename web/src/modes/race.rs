@@ -1,4 +1,5 @@
-//! The race view, which runs the same tasks under several sets of policies (lanes). It shows the lanes stacked on one time axis, or a sweep of all lanes over increasing load.
+//! The race view, which runs the same tasks under several sets of policies (lanes). It shows the
+//! lanes stacked on one time axis, or a sweep of all lanes over increasing load.
 //!
 //! The view replaces the stage and the panels. The normal playback controls move all lanes.
 
@@ -71,7 +72,8 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
     }
 }
 
-/// The axes shared by all lanes' charts: the visible time window, the rows, and the maximum queue length.
+/// The axes shared by all lanes' charts: the visible time window, the rows, and the maximum queue
+/// length.
 struct SharedAxes {
     window: Window,
     now: Time,

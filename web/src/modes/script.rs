@@ -1,4 +1,5 @@
-//! The workspace for a user's policy script: the editor next to the run's picture, with a comparison against built-in policies or an exercise's tests below.
+//! The workspace for a user's policy script: the editor next to the run's picture, with a
+//! comparison against built-in policies or an exercise's tests below.
 
 mod code;
 mod names;
@@ -162,7 +163,8 @@ fn roles(scene: &Scene, current: Role) -> Html {
     html! {
         <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
             { for Role::ALL.map(|role| html! {
-                // A `<select>` ignores `selected` once the user has changed it, so the key recreates its options.
+                // A `<select>` ignores `selected` once the user has changed it, so the key
+                // recreates its options.
                 <option key={format!("{}/{}", current.key(), role.key())} value={role.key()} selected={role == current}>{ scene.translate(role_texts(role)[0]) }</option>
             }) }
         </select>

@@ -1,6 +1,8 @@
-//! The event list, which is the page's text alternative. The list is virtualised: only visible lines are in the DOM, however long the run.
+//! The event list, which is the page's text alternative. The list is virtualised: only visible
+//! lines are in the DOM, however long the run.
 //!
-//! During playback the list scrolls to the current event. Scrolling away suspends this until the user scrolls back to the current event.
+//! During playback the list scrolls to the current event. Scrolling away suspends this until the
+//! user scrolls back to the current event.
 
 use crate::browser;
 use crate::state::{Command, Scene, Selection, about_event};
@@ -20,7 +22,8 @@ const LINE_HEIGHT: usize = 26;
 const TOUCH_LINE_HEIGHT: usize = 44;
 /// Number of extra lines rendered above and below the visible ones.
 const OVERSCAN: usize = 6;
-/// Maximum list height in pixels, above which browsers lose precision. Longer runs show only their newest events.
+/// Maximum list height in pixels, above which browsers lose precision. Longer runs show only their
+/// newest events.
 const HEIGHT_MAX: usize = 8_000_000;
 
 /// Renders the event list panel.
@@ -188,7 +191,8 @@ pub struct Events {
     visible_range: (usize, usize),
     /// Whether the list scrolls automatically to the current event.
     follows: bool,
-    /// Scroll offset after the last automatic scroll. A different offset means that the user has scrolled.
+    /// Scroll offset after the last automatic scroll. A different offset means that the user has
+    /// scrolled.
     last_scroll_top: i32,
 }
 
@@ -275,7 +279,8 @@ impl Component for Events {
 }
 
 impl Events {
-    /// Updates `visible_range` and `follows` from the scroll position. Returns whether the range changed.
+    /// Updates `visible_range` and `follows` from the scroll position. Returns whether the range
+    /// changed.
     fn update_visible_range(&mut self, cx: &Context<Self>) -> bool {
         let Some(list) = self.list.cast::<Element>() else { return false };
         let first = list.scroll_top().max(0) as usize / self.line_height;

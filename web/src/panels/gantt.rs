@@ -1,6 +1,7 @@
 //! The Gantt chart panel: the node names, and selection of bars by pointer or keyboard.
 //!
-//! The bars share a single tab stop. Arrow keys move the focus along a row or to adjacent rows, and Enter seeks to the start of the focused bar.
+//! The bars share a single tab stop. Arrow keys move the focus along a row or to adjacent rows, and
+//! Enter seeks to the start of the focused bar.
 
 use crate::browser;
 use crate::state::{Command, Scene, Selected, about_attribute, filter_callback};
@@ -45,7 +46,8 @@ pub enum Msg {
 }
 
 impl FocusMove {
-    /// Returns the bar reached by moving from `current` in this direction, or `None` at the edge of the chart.
+    /// Returns the bar reached by moving from `current` in this direction, or `None` at the edge of
+    /// the chart.
     fn target_span<'a>(self, current: &Span, spans: &[&'a Span]) -> Option<&'a Span> {
         let row = spans.iter().copied().filter(|span| span.node == current.node);
         let others = spans.iter().copied().filter(|span| span.node != current.node);
@@ -72,7 +74,8 @@ impl FocusMove {
 /// The Gantt chart component.
 #[derive(Default)]
 pub struct Gantt {
-    /// Start event of the most recently focused bar, which holds the tab stop. If `None`, the newest bar holds it.
+    /// Start event of the most recently focused bar, which holds the tab stop. If `None`, the
+    /// newest bar holds it.
     focused: Option<Seq>,
     /// Whether a key press has changed `focused` and the DOM focus has yet to follow.
     moved: bool,
@@ -140,7 +143,8 @@ impl Component for Gantt {
             <div class="gantt" aria-label={scene.translate(Text::GanttHint)} role="group">
                 <div class="gantt-names">
                     { for rows.iter().map(|row| html! {
-                        // Not focusable, to avoid a tab stop per row. Keyboard users select a worker through its card.
+                        // Not focusable, to avoid a tab stop per row. Keyboard users select a
+                        // worker through its card.
                         <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about_attribute(Selected::Worker(row.node))}
                             onclick={scene.on(Command::Select(Selected::Worker(row.node)))}>{ &row.name }</span>
                     }) }

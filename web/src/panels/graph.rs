@@ -1,6 +1,9 @@
-//! The task graph panel. Tasks are arranged in layers by level, with edges to their dependents. A task is highlighted while it runs and stays coloured once it is done. Large graphs are drawn as columns of squares, grouped by level.
+//! The task graph panel. Tasks are arranged in layers by level, with edges to their dependents. A
+//! task is highlighted while it runs and stays coloured once it is done. Large graphs are drawn as
+//! columns of squares, grouped by level.
 //!
-//! The picture is a separate component, so it is not re-rendered for frames in which no task changed state.
+//! The picture is a separate component, so it is not re-rendered for frames in which no task
+//! changed state.
 
 mod boxes;
 mod squares;
@@ -230,7 +233,8 @@ fn available_size(narrow: bool) -> (u32, u32) {
     if narrow { (366, 520) } else { (1_010, 182) }
 }
 
-/// Shortens `name` to `max_chars` characters by eliding the middle, since the end of a name is as informative as its start.
+/// Shortens `name` to `max_chars` characters by eliding the middle, since the end of a name is as
+/// informative as its start.
 fn truncate_middle(name: &str, max_chars: usize) -> String {
     let count = name.chars().count();
     if count <= max_chars {

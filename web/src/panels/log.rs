@@ -1,6 +1,8 @@
-//! A table of the replicated logs, with a row per control node and a column per log index. Cells are coloured by the term of their entry.
+//! A table of the replicated logs, with a row per control node and a column per log index. Cells
+//! are coloured by the term of their entry.
 //!
-//! Entries not known to be committed are dashed. The leader's view of each follower is also marked: a dot at the match index and an arrow at the next index.
+//! Entries not known to be committed are dashed. The leader's view of each follower is also marked:
+//! a dot at the match index and an arrow at the next index.
 //!
 //! Cells have no Yew keys, so their elements are reused when another part of a long log is shown.
 
@@ -15,7 +17,8 @@ use switchyard_picture::wording::vocabulary::Vocabulary;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 
-/// Maximum number of log indices shown, counting back from the newest. Indices covered by a snapshot appear as one block.
+/// Maximum number of log indices shown, counting back from the newest. Indices covered by a
+/// snapshot appear as one block.
 const COLUMNS: u64 = 40;
 
 /// Renders the log panel.
@@ -43,7 +46,8 @@ pub fn panel(scene: &Scene) -> Html {
     }
 }
 
-/// Returns a click handler that selects the subject of the clicked entry. The first token of `data-about` is the most relevant one.
+/// Returns a click handler that selects the subject of the clicked entry. The first token of
+/// `data-about` is the most relevant one.
 fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
@@ -84,7 +88,8 @@ fn row(
 
 fn cell(node: &ControlView, vocabulary: Vocabulary, index: u64, matched: bool, next: bool) -> Html {
     let replica = &node.replica;
-    // `data-about` makes the entry's subject clickable. Keyboard users reach it through the event list.
+    // `data-about` makes the entry's subject clickable. Keyboard users reach it through the event
+    // list.
     let log_entry = node.log.iter().find(|entry| entry.index.0 == index);
     let about = log_entry.map(|entry| format!("{} entry-{index}", about_entry(entry)));
     let matched = matched.then_some("match");

@@ -1,6 +1,7 @@
 //! The metrics panel: totals so far, over time, by node and by class of tasks.
 //!
-//! The charts cover the furthest time reached on this branch. After rewinding, the part after the current time is dimmed.
+//! The charts cover the furthest time reached on this branch. After rewinding, the part after the
+//! current time is dimmed.
 
 mod bars;
 
@@ -132,7 +133,8 @@ fn nodes(scene: &Scene) -> Html {
     }
 }
 
-/// Renders a table with a row of metrics per task class, and a total row if there are several classes.
+/// Renders a table with a row of metrics per task class, and a total row if there are several
+/// classes.
 fn classes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let headings = [

@@ -1,4 +1,6 @@
-//! The service dependency graph. Services are boxes, layered by start-up order, with edges to their dependents. A box fills as its containers become ready, and an edge turns solid once its condition is met.
+//! The service dependency graph. Services are boxes, layered by start-up order, with edges to their
+//! dependents. A box fills as its containers become ready, and an edge turns solid once its
+//! condition is met.
 //!
 //! The boxes share a single tab stop. Arrow keys move between boxes, and Enter selects a service.
 

@@ -1,7 +1,10 @@
-//! The space-time diagram: a lane for each participant, time to the right, and a slanted line for each message. A lost one
-//! ends in a cross.
+//! The space-time diagram: a lane for each participant, time to the right, and a slanted line for
+//! each message. A lost one ends in a cross.
 //!
-//! Hovering over an event shows its causal past and future as a light cone, and its chain of causes. The canvas is repainted on every animation frame during playback; no frames are requested while paused. The diagram is a single tab stop: arrow keys move between events, and the focused event is described in text.
+//! Hovering over an event shows its causal past and future as a light cone, and its chain of
+//! causes. The canvas is repainted on every animation frame during playback; no frames are
+//! requested while paused. The diagram is a single tab stop: arrow keys move between events, and
+//! the focused event is described in text.
 
 mod paint;
 mod hit_test;
@@ -207,7 +210,8 @@ impl SpaceTime {
         }
     }
 
-    /// Updates the rows, task classes and state intervals from `scene`. Messages are read later, in `paint`.
+    /// Updates the rows, task classes and state intervals from `scene`. Messages are read later, in
+    /// `paint`.
     fn update_lanes(&mut self, scene: &Scene) {
         let frame = &scene.frame;
         let selected_worker = match scene.ui.selected {
@@ -300,7 +304,8 @@ impl SpaceTime {
         true
     }
 
-    /// Renders the header: a description of the highlighted event and its cause, and the zoom buttons.
+    /// Renders the header: a description of the highlighted event and its cause, and the zoom
+    /// buttons.
     fn header(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let frame = &scene.frame;
@@ -372,7 +377,8 @@ fn subject_of(owner: Owner) -> Option<Selected> {
     })
 }
 
-/// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the owner's card on the stage.
+/// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the
+/// owner's card on the stage.
 fn lane_label(scene: &Scene, owner: Owner, lane_height: f64) -> Html {
     let frame = &scene.frame;
     let is_unreplicated = frame.view.control.is_empty();

@@ -1,4 +1,5 @@
-//! Splitters: dividers that are dragged by pointer or moved by arrow keys. A double click resets them.
+//! Splitters: dividers that are dragged by pointer or moved by arrow keys. A double click resets
+//! them.
 
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
@@ -89,7 +90,8 @@ fn splitter(
     };
     let onpointerdown = |event: PointerEvent| {
         if let Some(divider) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
-            // If pointer capture fails, dragging still works while the pointer stays over the divider.
+            // If pointer capture fails, dragging still works while the pointer stays over the
+            // divider.
             let _ = divider.set_pointer_capture(event.pointer_id());
         }
     };

@@ -1,4 +1,5 @@
-//! A timeline of consensus terms, with a lane per control node, coloured by term. Candidates are striped, leaders solid and crashed nodes dotted. Clicking a span seeks to its start.
+//! A timeline of consensus terms, with a lane per control node, coloured by term. Candidates are
+//! striped, leaders solid and crashed nodes dotted. Clicking a span seeks to its start.
 
 use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::plot;

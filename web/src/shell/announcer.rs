@@ -1,6 +1,8 @@
 //! Announcements for screen readers: one sentence at a time, never faster than it can be heard.
 //!
-//! Events occur faster than a listener can follow. Only the most important event since the last announcement is announced, with ties going to the newest; the others remain in the event list. A manual step is announced immediately.
+//! Events occur faster than a listener can follow. Only the most important event since the last
+//! announcement is announced, with ties going to the newest; the others remain in the event list. A
+//! manual step is announced immediately.
 
 use switchyard::ids::Seq;
 use switchyard::session::BranchId;
@@ -28,7 +30,8 @@ pub struct Announcer {
 }
 
 impl Announcer {
-    /// Processes the events up to `frame` and updates `message` if an announcement is due. `now_ms` is the page's wall-clock time.
+    /// Processes the events up to `frame` and updates `message` if an announcement is due. `now_ms`
+    /// is the page's wall-clock time.
     pub fn update(&mut self, frame: &Frame, lang: Lang, now_ms: f64) {
         let run_key = (frame.run_id, Some(frame.branch));
         let view = &frame.view;
@@ -59,7 +62,8 @@ impl Announcer {
         }
     }
 
-    /// Makes `event` the pending announcement, unless its priority is 0 or lower than that of the pending one.
+    /// Makes `event` the pending announcement, unless its priority is 0 or lower than that of the
+    /// pending one.
     fn on_event(&mut self, event: &Event) {
         let event_priority = priority(&event.kind);
         if event_priority > 0 && self.best.is_none_or(|best| event_priority >= best.0) {
@@ -78,7 +82,8 @@ impl Announcer {
     }
 }
 
-/// Returns the importance of an event to a listener. Events with priority 0 are not announced during playback.
+/// Returns the importance of an event to a listener. Events with priority 0 are not announced
+/// during playback.
 fn priority(kind: &EventKind) -> u8 {
     match kind {
         EventKind::Broken { .. } => 6,
@@ -92,7 +97,8 @@ fn priority(kind: &EventKind) -> u8 {
         | EventKind::NetworkHealed
         | EventKind::PolicyChanged { .. } => 3,
         EventKind::TaskRejected { .. } => 2,
-        // Duplicates and messages to a crashed node are consequences of events that were already announced.
+        // Duplicates and messages to a crashed node are consequences of events that were already
+        // announced.
         EventKind::MessageDropped {
             reason: DropReason::ReceiverDown | DropReason::Duplicate,
             ..
@@ -110,7 +116,8 @@ mod tests {
     use switchyard::ids::{NodeId, ReplicaId, TaskId};
     use switchyard::trace::{MessageKind, Site};
 
-    /// Feeds an announcer the events of frames 100 ms apart, as the page does. Returns the time in milliseconds and the sequence number of each announcement.
+    /// Feeds an announcer the events of frames 100 ms apart, as the page does. Returns the time in
+    /// milliseconds and the sequence number of each announcement.
     fn announcements(frames: &[&[EventKind]]) -> Vec<(u64, u64)> {
         let mut announcer = Announcer::default();
         let mut seq = 0;
@@ -158,7 +165,8 @@ mod tests {
             task: TaskId(0),
             reason: switchyard::trace::RejectReason::QueueFull,
         };
-        // The first frame is announced at once. A crash, an election and lost messages follow during the pause.
+        // The first frame is announced at once. A crash, an election and lost messages follow
+        // during the pause.
         let mut frames: Vec<&[EventKind]> = vec![&[]; 60];
         let [first, second, third] =
             [[lost.clone(), rejected], [CRASH, LEADER_ELECTED], [lost.clone(), lost]];

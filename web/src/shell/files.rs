@@ -1,6 +1,8 @@
 //! Opens files that the user picks or drops on the page.
 //!
-//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A database has its contents listed. Otherwise the first file is run, or passed to the laboratory page if it is a history, a trace or an experiment.
+//! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A
+//! database has its contents listed. Otherwise the first file is run, or passed to the laboratory
+//! page if it is a history, a trace or an experiment.
 
 mod folder;
 
@@ -28,7 +30,8 @@ const FILES_MAX: usize = 20_000;
 /// Number of leading bytes read to detect a file's type.
 const HEAD_BYTES: f64 = 131_072.0;
 
-/// Returns the files of a file input and clears it, so that the same file can be picked again after being edited.
+/// Returns the files of a file input and clears it, so that the same file can be picked again after
+/// being edited.
 pub fn take_picked_files(event: &Event) -> Vec<File> {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return Vec::new() };
     let files = file_vec(input.files());
@@ -56,7 +59,8 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
             if let Some(command) = open_database(file, &head, &files).await {
                 return emit.emit(command);
             }
-            // A database's write-ahead log may contain the text of a dump, as may the database itself.
+            // A database's write-ahead log may contain the text of a dump, as may the database
+            // itself.
             if !is_log(&head) && is_dump(&head) {
                 return emit.emit(as_cluster(files.clone()));
             }
@@ -82,7 +86,8 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     if is_for_lab && redirect_to_lab(&file).await.is_some() {
         return;
     }
-    // A file that may be a table is rejected later, where the user can still map its columns by hand.
+    // A file that may be a table is rejected later, where the user can still map its columns by
+    // hand.
     let foreign = ForeignFile::refuse(head)
         .err()
         .filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
@@ -112,7 +117,8 @@ pub fn open_folder(mut files: Vec<File>, emit: &Callback<Command>) {
     emit.emit(as_cluster(files));
 }
 
-/// Returns the command that opens `files` as a cluster. Sorts them by name, because browsers list files in any order and the later definition of an object wins.
+/// Returns the command that opens `files` as a cluster. Sorts them by name, because browsers list
+/// files in any order and the later definition of an object wins.
 fn as_cluster(mut files: Vec<File>) -> Command {
     if files.len() > FILES_MAX {
         return too_many(files[0].name());
@@ -137,7 +143,8 @@ fn get(object: &JsValue, property: &str) -> JsValue {
     Reflect::get(object, &property.into()).unwrap_or_default()
 }
 
-/// Calls a JavaScript method with up to two arguments. Returns `None` if the method is missing or throws.
+/// Calls a JavaScript method with up to two arguments. Returns `None` if the method is missing or
+/// throws.
 fn call(object: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
     get(object, method).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
 }
@@ -156,7 +163,8 @@ pub fn read(file: File, emit: Callback<Command>) {
     });
 }
 
-/// Fetches the interpreter if the file contains a script, so that opening it does not block. Skips large files to avoid parsing them twice.
+/// Fetches the interpreter if the file contains a script, so that opening it does not block. Skips
+/// large files to avoid parsing them twice.
 async fn preload_interpreter(bytes: &[u8]) {
     if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD_BYTES as usize)
     {
@@ -169,7 +177,9 @@ pub fn has_files(event: &DragEvent) -> bool {
     event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
 }
 
-/// Returns the command that shows or rejects `file` if it is a database, or a write-ahead log whose database is missing from `all_files`. Returns `None` for other files. `head` holds the file's first bytes.
+/// Returns the command that shows or rejects `file` if it is a database, or a write-ahead log whose
+/// database is missing from `all_files`. Returns `None` for other files. `head` holds the file's
+/// first bytes.
 pub async fn open_database(file: &File, head: &[u8], all_files: &[File]) -> Option<Command> {
     let name = file.name();
     if is_log(head) && !all_files.iter().any(|other| other.name() + WAL_SUFFIX == name) {

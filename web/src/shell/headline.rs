@@ -1,6 +1,8 @@
-//! The headline above the stage: a sentence describing the current state, and a button for a suggested next action.
+//! The headline above the stage: a sentence describing the current state, and a button for a
+//! suggested next action.
 //!
-//! Both are derived from the current frame alone, so they also work for shared links, lessons and the user's own runs.
+//! Both are derived from the current frame alone, so they also work for shared links, lessons and
+//! the user's own runs.
 
 use crate::boards::resilience;
 use crate::state::action::input_command;
@@ -65,7 +67,8 @@ impl Headline {
             return Self { message: question.to_owned(), offer: None };
         }
         if scene.ui.shows_picture(&scene.frame) {
-            // The picture explains itself and has its own parameter control, so no action is offered.
+            // The picture explains itself and has its own parameter control, so no action is
+            // offered.
             Self { message: summary(scene), offer: None }
         } else if view.control.len() > 1 {
             Self::for_control_nodes(scene)
@@ -90,7 +93,8 @@ impl Headline {
         }
     }
 
-    /// Returns the headline for a replicated control plane, which offers to crash the leader or restart a crashed node.
+    /// Returns the headline for a replicated control plane, which offers to crash the leader or
+    /// restart a crashed node.
     fn for_control_nodes(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
@@ -146,7 +150,9 @@ impl Headline {
         }
     }
 
-    /// Returns the headline for workers without replicated control nodes. Offers to restart a crashed worker or, if a failure detector lets tasks move elsewhere, to crash the busiest one.
+    /// Returns the headline for workers without replicated control nodes. Offers to restart a
+    /// crashed worker or, if a failure detector lets tasks move elsewhere, to crash the busiest
+    /// one.
     fn for_workers(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;

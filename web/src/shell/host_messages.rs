@@ -1,4 +1,5 @@
-//! The browser side of [`switchyard_picture::embed::host_messages`]: messages exchanged with the host page that embeds this one as a figure.
+//! The browser side of [`switchyard_picture::embed::host_messages`]: messages exchanged with the
+//! host page that embeds this one as a figure.
 
 use crate::browser;
 use js_sys::{Object, Reflect};
@@ -6,7 +7,8 @@ use switchyard_picture::embed::host_messages::{HostCommand, parse_command};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
-/// Returns the request ID and parsed command, or `None` if `event` is not a command from the host page.
+/// Returns the request ID and parsed command, or `None` if `event` is not a command from the host
+/// page.
 pub fn parse_request(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;

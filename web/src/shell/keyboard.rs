@@ -1,6 +1,7 @@
 //! Maps key presses to entries of the `ACTIONS` table.
 //!
-//! The focused control has priority over shortcuts: a character typed into a filter is never lost, and arrow keys move a focused slider.
+//! The focused control has priority over shortcuts: a character typed into a filter is never lost,
+//! and arrow keys move a focused slider.
 
 use super::host_messages;
 use crate::browser;
@@ -38,7 +39,8 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()))
 }
 
-/// Forwards slide navigation keys to the embedding page before any control receives them. Arrow keys are not forwarded if the focused control uses them.
+/// Forwards slide navigation keys to the embedding page before any control receives them. Arrow
+/// keys are not forwarded if the focused control uses them.
 pub fn forward_slide_keys(document: &Document) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(document, "keydown", options, |event| {
@@ -53,7 +55,8 @@ pub fn forward_slide_keys(document: &Document) -> EventListener {
     })
 }
 
-/// Returns the action key bound to a key of a presenter's remote. Outside presentation mode, the page keys scroll instead.
+/// Returns the action key bound to a key of a presenter's remote. Outside presentation mode, the
+/// page keys scroll instead.
 fn remote_control_action(name: &str) -> Option<&'static str> {
     match name {
         "PageDown" => Some("cue-on"),
@@ -64,7 +67,8 @@ fn remote_control_action(name: &str) -> Option<&'static str> {
     }
 }
 
-/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not characters.
+/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not
+/// characters.
 pub fn key_name(key: &str, shift: bool) -> String {
     if key.chars().count() == 1 {
         return key.to_ascii_lowercase();
@@ -72,7 +76,8 @@ pub fn key_name(key: &str, shift: bool) -> String {
     if shift { format!("Shift+{key}") } else { key.to_owned() }
 }
 
-/// Returns whether the focus is inside a dialog, in which case shortcuts must not affect the page behind it.
+/// Returns whether the focus is inside a dialog, in which case shortcuts must not affect the page
+/// behind it.
 fn in_dialog(event: &KeyboardEvent) -> bool {
     let focused = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     focused.is_some_and(|focused| focused.closest("dialog").is_ok_and(|dialog| dialog.is_some()))

@@ -12,7 +12,8 @@ use switchyard_picture::wording;
 use web_sys::HtmlElement;
 use yew::{Html, PointerEvent, TargetCast, classes, html};
 
-/// Distance in CSS pixels within which marks are merged. Also the padding that a label needs beyond its own width.
+/// Distance in CSS pixels within which marks are merged. Also the padding that a label needs beyond
+/// its own width.
 const MARK_PX: f64 = 32.0;
 /// Maximum number of events listed in a mark's tooltip.
 const NAMED_EVENTS_MAX: usize = 6;
@@ -121,7 +122,8 @@ fn name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
     lang.fill(mark.name, &[&node])
 }
 
-/// Returns the tooltip for a group of `count` marks: a line for each of `listed`, then the number omitted.
+/// Returns the tooltip for a group of `count` marks: a line for each of `listed`, then the number
+/// omitted.
 fn describe(scene: &Scene, listed: &[TimelineMark], count: usize) -> String {
     let frame = scene.frame.final_frame.as_ref().unwrap_or(&scene.frame);
     let trace = frame.trace();

@@ -1,4 +1,5 @@
-//! An offer: a notice with one action at the foot of the page. It covers nothing and does not block.
+//! An offer: a notice with one action at the foot of the page. It covers nothing and does not
+//! block.
 
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::{Command, Scene};

@@ -1,6 +1,8 @@
 //! Tooltips: a small card that describes and explains what is hovered or focused.
 //!
-//! Elements name their subject in a `data-about` attribute, which both selection and tooltips read. The card appears after a short delay and disappears immediately, so it does not obstruct the next click. It never receives pointer events.
+//! Elements name their subject in a `data-about` attribute, which both selection and tooltips read.
+//! The card appears after a short delay and disappears immediately, so it does not obstruct the
+//! next click. It never receives pointer events.
 
 use crate::browser;
 use crate::state::{Scene, Selected, parse_about};
@@ -298,10 +300,12 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
     listeners
 }
 
-/// Converts a DOM event into a tooltip message. `at` is the pointer position, or `None` for a focus event.
+/// Converts a DOM event into a tooltip message. `at` is the pointer position, or `None` for a focus
+/// event.
 fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    // An element focused by a click has already been inspected. Glossary terms are exempt, since they are tapped only for their definition.
+    // An element focused by a click has already been inspected. Glossary terms are exempt, since
+    // they are tapped only for their definition.
     let target = target
         .filter(|target| at.is_some() || target.matches(":focus-visible, .term").unwrap_or(false));
     let found =

@@ -1,4 +1,5 @@
-//! The transport bar, which has a fixed position and holds the playback controls: play, step, speed, the timeline with its playhead, branches and the clock.
+//! The transport bar, which has a fixed position and holds the playback controls: play, step,
+//! speed, the timeline with its playhead, branches and the clock.
 
 use super::marks::marks;
 use crate::dialogs::branches::{chooser, seek_on, tree};
@@ -19,7 +20,8 @@ const COLUMNS: usize = 200;
 /// Maximum number of leadership periods drawn on the timeline.
 const LEADERS_MAX: usize = 200;
 
-/// Renders the transport bar. The current mode supplies an `overlay` for the timeline and `trailing` content to follow it.
+/// Renders the transport bar. The current mode supplies an `overlay` for the timeline and
+/// `trailing` content to follow it.
 pub fn transport(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
     let frame = &scene.frame;
     html! {
@@ -122,7 +124,8 @@ fn timeline(scene: &Scene) -> Html {
     }
 }
 
-/// Returns the key handler of the focused timeline. Arrows, Home and End trigger the standard time actions, but arrows jump because a step would be too small.
+/// Returns the key handler of the focused timeline. Arrows, Home and End trigger the standard time
+/// actions, but arrows jump because a step would be too small.
 fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
     let frame = scene.frame.clone();
     let emit = scene.emit.clone();

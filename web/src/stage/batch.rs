@@ -1,6 +1,8 @@
-//! Batches thousands of canvas shapes into one call to `static/scripts/painter.js`, which draws them.
+//! Batches thousands of canvas shapes into one call to `static/scripts/painter.js`, which draws
+//! them.
 //!
-//! Shapes of the same style are drawn together. The script reads their coordinates directly from a contiguous buffer in wasm memory, with no copying and no allocation per shape.
+//! Shapes of the same style are drawn together. The script reads their coordinates directly from a
+//! contiguous buffer in wasm memory, with no copying and no allocation per shape.
 
 use js_sys::Array;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -76,7 +78,8 @@ impl DrawBatch {
     }
 }
 
-/// Sizes `canvas` to `width` by `height` CSS pixels at the device pixel ratio (at most 2). Returns its 2D context and whether it was resized, which clears it.
+/// Sizes `canvas` to `width` by `height` CSS pixels at the device pixel ratio (at most 2). Returns
+/// its 2D context and whether it was resized, which clears it.
 pub(super) fn prepare_context(
     canvas: &HtmlCanvasElement,
     width: f64,

@@ -1,6 +1,7 @@
 //! The caption under the stage: the latest event, paced so that it can be read.
 //!
-//! During playback each sentence stays long enough to be read. Events skipped in the meantime appear in the event list.
+//! During playback each sentence stays long enough to be read. Events skipped in the meantime
+//! appear in the event list.
 
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
@@ -36,7 +37,8 @@ fn caption(scene: &Scene) -> StageCaption {
     )
 }
 
-/// Renders a picture's buttons: one opens the policy editor, and one toggles between the picture and the whole cluster.
+/// Renders a picture's buttons: one opens the policy editor, and one toggles between the picture
+/// and the whole cluster.
 fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, icon_name) =
@@ -67,7 +69,8 @@ impl Component for Caption {
         let now = browser::now_ms();
         let is_same_context = scene.frame.run_id == old.frame.run_id
             && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
-        // Update at once when the leader changes, or a caption about the election would contradict the headline.
+        // Update at once when the leader changes, or a caption about the election would contradict
+        // the headline.
         let is_same_context = is_same_context
             && scene.frame.leader().map(|leader| leader.id)
                 == old.frame.leader().map(|leader| leader.id);

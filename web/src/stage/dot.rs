@@ -1,4 +1,5 @@
-//! The SVG marker of a message: a circle styled by message kind, with a plus or minus inside a granted or refused reply.
+//! The SVG marker of a message: a circle styled by message kind, with a plus or minus inside a
+//! granted or refused reply.
 
 use super::style::MessageStyle;
 use switchyard_picture::layout::geometry::Point;

@@ -1,6 +1,9 @@
 //! Imperative painting of the elements that move on every animation frame.
 //!
-//! Messages, task progress, the clock and the playheads are written directly to the DOM, and only when they change. Yew owns all other attributes and never touches these. Over a tile map of many workers, messages are drawn by a [`MessageSwarm`] instead. The data is read from the `World`, because building a full view would cost much more. A paused page is not painted.
+//! Messages, task progress, the clock and the playheads are written directly to the DOM, and only
+//! when they change. Yew owns all other attributes and never touches these. Over a tile map of many
+//! workers, messages are drawn by a [`MessageSwarm`] instead. The data is read from the `World`,
+//! because building a full view would cost much more. A paused page is not painted.
 
 use super::dot::{Dot, write};
 use super::style::MessageStyle;
@@ -144,7 +147,8 @@ impl Painter {
         }
     }
 
-    /// Measures element positions and draws the message tracks. Call this whenever the layout may have changed.
+    /// Measures element positions and draws the message tracks. Call this whenever the layout may
+    /// have changed.
     pub fn measure(&mut self, document: &Document) {
         self.reduced_motion = browser::prefers_reduced_motion();
         self.tracks.clear();
@@ -177,7 +181,8 @@ impl Painter {
             write(&path, "d", &self.layout.rails());
         }
         if let Some(path) = self.element(document, "edge") {
-            // If there are too many workers for a track each, draw one edge whose width reflects the traffic.
+            // If there are too many workers for a track each, draw one edge whose width reflects
+            // the traffic.
             let has_worker_cards =
                 self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
             let edge = (!has_worker_cards && self.layout.grid.width > 0.0)
@@ -259,7 +264,8 @@ impl Painter {
                     swarm.add(MessageStyle::from_message(&message, world), ends, fraction);
                     continue;
                 }
-                // Messages between control nodes stay SVG dots: they are few, and replies carry a plus or minus.
+                // Messages between control nodes stay SVG dots: they are few, and replies carry a
+                // plus or minus.
                 let is_between_replicas =
                     matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
                 if let Some(point) =
@@ -291,7 +297,8 @@ impl Painter {
         }
     }
 
-    /// Returns the fraction of its track that `message` has travelled. Under reduced motion, each message stays at a slightly different fixed position while in flight.
+    /// Returns the fraction of its track that `message` has travelled. Under reduced motion, each
+    /// message stays at a slightly different fixed position while in flight.
     fn progress(&self, message: &MessageView, now: Time) -> f64 {
         if self.reduced_motion {
             resting_progress(message.id.0)
@@ -309,7 +316,8 @@ impl Painter {
     }
 }
 
-/// Returns a fixed fraction near the middle of the track, scattered by message ID so that messages rarely overlap.
+/// Returns a fixed fraction near the middle of the track, scattered by message ID so that messages
+/// rarely overlap.
 fn resting_progress(message: u64) -> f64 {
     0.3 + 0.4 * (message * 377 % 610) as f64 / 610.0
 }

@@ -1,4 +1,5 @@
-//! The topic-specific picture of a scenario, shown on the stage. Yew renders the container, and a [`PicturePainter`] draws into it on every animation frame.
+//! The topic-specific picture of a scenario, shown on the stage. Yew renders the container, and a
+//! [`PicturePainter`] draws into it on every animation frame.
 
 use super::roving_focus;
 use crate::browser;
@@ -16,7 +17,8 @@ use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
 const STYLESHEET: &str = include_str!("picture/style.css");
 /// Maximum width and height at which a picture is laid out. In a larger container it is magnified.
 const SIZE_MAX: [f64; 2] = [1_400.0, 560.0];
-/// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a lecture hall.
+/// The counterpart of `SIZE_MAX` in presentation mode, which magnifies more for the back of a
+/// lecture hall.
 const PRESENTED_SIZE_MAX: [f64; 2] = [940.0, 380.0];
 /// Interval between updates of the screen reader description during playback, in milliseconds.
 const DESCRIPTION_INTERVAL_MS: f64 = 1_000.0;
@@ -81,7 +83,8 @@ pub struct PicturePainter {
 }
 
 impl PicturePainter {
-    /// Draws `frame`. The container is measured only if it is new or `may_have_resized` is set, because measuring forces a browser layout.
+    /// Draws `frame`. The container is measured only if it is new or `may_have_resized` is set,
+    /// because measuring forces a browser layout.
     pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_have_resized: bool) {
         let Some((drawing, picture)) =
             document.get_element_by_id("drawing").zip(Picture::of_kind(frame.picture_kind))
@@ -121,7 +124,8 @@ impl PicturePainter {
     }
 }
 
-/// Gives clickable elements the button role and makes the first one the tab stop. Other text is hidden from screen readers, which get the description instead.
+/// Gives clickable elements the button role and makes the first one the tab stop. Other text is
+/// hidden from screen readers, which get the description instead.
 fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
     for element in elements {
         let action = element.attribute("data-touch").and_then(ClickAction::parse);
@@ -149,7 +153,8 @@ fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
     }
 }
 
-/// Returns the text inside a button, which its accessible name must contain for speech input. Appends an invisible space to each text element, so that they are read as separate words.
+/// Returns the text inside a button, which its accessible name must contain for speech input.
+/// Appends an invisible space to each text element, so that they are read as separate words.
 fn visible_text(elements: &mut [Element]) -> String {
     let read = |element: &mut Element| {
         if element.name == "text" {

@@ -1,6 +1,9 @@
 //! The control plane as a ring of nodes.
 //!
-//! A node's glyph encodes five facts. The disc's colour and number give the term, the arc on the rim gives the time left until the election timeout, the shape gives the role, and the pattern gives the health. A candidate shows its votes, arranged like the voters in the ring. A leader superseded by a newer term has a hollow crown.
+//! A node's glyph encodes five facts. The disc's colour and number give the term, the arc on the
+//! rim gives the time left until the election timeout, the shape gives the role, and the pattern
+//! gives the health. A candidate shows its votes, arranged like the voters in the ring. A leader
+//! superseded by a newer term has a hollow crown.
 
 use super::dot::coordinate;
 use super::parts::inspect;
@@ -45,7 +48,8 @@ pub fn ring(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the links between nodes and the boundaries between partitions. A cut link is a broken line, with an arrow if one direction still works.
+/// Renders the links between nodes and the boundaries between partitions. A cut link is a broken
+/// line, with an arrow if one direction still works.
 fn mesh(view: &View) -> Html {
     let nodes = &view.control;
     let count = nodes.len();

@@ -1,6 +1,8 @@
 //! Roving focus: arrow keys move among the nodes of the stage.
 //!
-//! The ring of control nodes is one tab stop, and the worker cards are another. Within a group, an arrow key moves to the nearest node in its direction, and Home and End to the first and last. This applies only to keyboard focus: after a click, arrow keys remain page shortcuts.
+//! The ring of control nodes is one tab stop, and the worker cards are another. Within a group, an
+//! arrow key moves to the nearest node in its direction, and Home and End to the first and last.
+//! This applies only to keyboard focus: after a click, arrow keys remain page shortcuts.
 
 use crate::state::{Command, Selected, Ui};
 use crate::widgets::arrows::FocusMove;
@@ -9,7 +11,8 @@ use web_sys::{Element, HtmlElement};
 use yew::{Callback, FocusEvent, KeyboardEvent, TargetCast};
 
 impl FocusMove {
-    /// Returns the index of the nearest member in this direction, with sideways distance counting double. Left and right wrap to the adjacent row.
+    /// Returns the index of the nearest member in this direction, with sideways distance counting
+    /// double. Left and right wrap to the adjacent row.
     fn target_member(self, current: usize, positions: &[(f64, f64)]) -> Option<usize> {
         let (x, y) = *positions.get(current)?;
         let project = |(dx, dy): (f64, f64)| match self {
@@ -37,7 +40,8 @@ impl FocusMove {
     }
 }
 
-/// Returns the group's tab stop: the member focused last, or else the selected one, or else `first`, or else the first member.
+/// Returns the group's tab stop: the member focused last, or else the selected one, or else
+/// `first`, or else the first member.
 pub fn tab_stop(
     ui: &Ui,
     mut members: impl Iterator<Item = Selected>,
@@ -62,7 +66,8 @@ pub fn tabindex(is_stop: bool) -> &'static str {
     if is_stop { "0" } else { "-1" }
 }
 
-/// Attribute set on a member that was focused by keyboard. It is set when the focus arrives, because browsers may later apply `:focus-visible` to a clicked element too.
+/// Attribute set on a member that was focused by keyboard. It is set when the focus arrives,
+/// because browsers may later apply `:focus-visible` to a clicked element too.
 const KEYBOARD_FOCUS_ATTRIBUTE: &str = "data-keys";
 
 /// Returns a focus handler that records `subject` as the last focused member.
@@ -84,7 +89,8 @@ pub fn note_focus(event: &FocusEvent) {
     }
 }
 
-/// Handles navigation keys in a group, which is an element with `data-group` whose members have `data-member`.
+/// Handles navigation keys in a group, which is an element with `data-group` whose members have
+/// `data-member`.
 pub fn on_key_down(event: KeyboardEvent) {
     if event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;

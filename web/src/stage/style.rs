@@ -36,7 +36,8 @@ enum Shape {
 }
 
 impl MessageStyle {
-    /// Returns the style of `message`. The shape depends on its kind. The colour depends on its task's class or, between control nodes, on the sender's term.
+    /// Returns the style of `message`. The shape depends on its kind. The colour depends on its
+    /// task's class or, between control nodes, on the sender's term.
     pub(super) fn from_message(message: &MessageView, world: &World) -> Self {
         let shape = match message.what {
             MessageKind::Submit
@@ -126,7 +127,8 @@ impl MessageStyle {
         })
     }
 
-    /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled, and opacity.
+    /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled,
+    /// and opacity.
     pub(super) fn swarm_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
         let radius = match self.shape {
             Shape::Heartbeat => 1.6,

@@ -1,4 +1,5 @@
-//! Draws thousands of messages as small discs on a canvas over the worker map, with one call per animation frame.
+//! Draws thousands of messages as small discs on a canvas over the worker map, with one call per
+//! animation frame.
 
 use super::batch::{self, DrawBatch};
 use super::style::MessageStyle;
@@ -30,7 +31,8 @@ impl MessageSwarm {
         }
         let canvas: HtmlCanvasElement =
             scene_view.query_selector(".swarm").ok()??.dyn_into().ok()?;
-        // The canvas must cover the scrollable area. Shrink it first, so that it does not enlarge that area itself.
+        // The canvas must cover the scrollable area. Shrink it first, so that it does not enlarge
+        // that area itself.
         let set_size = |width: i32, height: i32| {
             let style = canvas.style();
             let width = style.set_property("width", &format!("{width}px"));

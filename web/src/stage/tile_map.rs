@@ -1,6 +1,10 @@
 //! The map of workers, for clusters too large for cards: a tile for each, grouped by region.
 //!
-//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is zoomed with buttons, a pinch or the wheel, and panned by scrolling. It is a single tab stop, with arrow keys moving between tiles. Tile positions are published in [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
+//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat
+//! map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is
+//! zoomed with buttons, a pinch or the wheel, and panned by scrolling. It is a single tab stop,
+//! with arrow keys moving between tiles. Tile positions are published in
+//! [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
 
 use super::batch::{self, DrawBatch};
 use crate::browser::{self, ResizeWatcher};
@@ -35,7 +39,8 @@ pub enum Msg {
     Point(f64, f64),
     /// The map was scrolled.
     Scrolled,
-    /// A touch began, moved or ended. Holds the pointer ID and its position, which is `None` at the end.
+    /// A touch began, moved or ended. Holds the pointer ID and its position, which is `None` at the
+    /// end.
     Finger(i32, Option<(f64, f64)>),
     /// The pointer or the keyboard focus left the map.
     Leave,
@@ -266,7 +271,8 @@ impl TileMap {
         std::mem::replace(&mut self.available_size, size) != size
     }
 
-    /// Updates touch `id` and zooms by the change in distance between the first two touches. Returns whether that distance changed.
+    /// Updates touch `id` and zooms by the change in distance between the first two touches.
+    /// Returns whether that distance changed.
     fn pinch(&mut self, id: i32, position: Option<(f64, f64)>) -> bool {
         let distance = |fingers: &[Finger]| match fingers {
             [a, b, ..] => Some(((a.x - b.x).powi(2) + (a.y - b.y).powi(2)).sqrt().max(1.0)),
@@ -452,7 +458,8 @@ const FIRST_HEAT_STYLE: usize = 1;
 /// Index in `styles` of the queue bar.
 const QUEUE_BAR_STYLE: usize = FIRST_HEAT_STYLE + Heat::ALL.len();
 
-/// Returns the rectangle styles as the colour and opacity pairs that `static/scripts/painter.js` expects.
+/// Returns the rectangle styles as the colour and opacity pairs that `static/scripts/painter.js`
+/// expects.
 fn styles(colours: &Colours) -> Array {
     let erase = [("", 1.0)].into_iter();
     let all = erase

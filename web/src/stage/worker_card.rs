@@ -1,6 +1,7 @@
 //! The card that shows a worker's health, running and queued tasks, and resource usage.
 //!
-//! The card renders a [`WorkerModel`], which holds only visible data, rounded to distinguishable steps. Most frames therefore produce an unchanged model and skip rendering.
+//! The card renders a [`WorkerModel`], which holds only visible data, rounded to distinguishable
+//! steps. Most frames therefore produce an unchanged model and skip rendering.
 
 use super::parts::{cut_mark, inspect};
 use super::roving_focus;

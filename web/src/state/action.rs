@@ -1,6 +1,8 @@
-//! Maps each action in [`switchyard_picture::actions`] to a command, and decides when the action is available.
+//! Maps each action in [`switchyard_picture::actions`] to a command, and decides when the action is
+//! available.
 //!
-//! An action that would have no effect is disabled: it yields a localised reason instead of a command.
+//! An action that would have no effect is disabled: it yields a localised reason instead of a
+//! command.
 
 mod node;
 mod history;
@@ -73,7 +75,8 @@ impl<'a> ActionContext<'a> {
     /// Returns the command that `action` triggers in this context.
     ///
     /// # Errors
-    /// Returns an error with a localised reason if the action is unavailable or would have no effect.
+    /// Returns an error with a localised reason if the action is unavailable or would have no
+    /// effect.
     pub fn command(&self, action: &Action) -> Result<Command, String> {
         command_for(self, action.verb)
     }
@@ -181,7 +184,8 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
     }
 }
 
-/// Opens the editor for the run's script, or else for the policy that its picture illustrates, or else for a sample queue policy.
+/// Opens the editor for the run's script, or else for the policy that its picture illustrates, or
+/// else for a sample queue policy.
 fn write_script(context: &ActionContext) -> Result<Command, String> {
     if context.embedded || context.is_presenting {
         return refuse(context, Text::ScriptNotHere);
@@ -211,7 +215,8 @@ fn to_start(context: &ActionContext) -> Result<Command, String> {
     }
 }
 
-/// Seeks to the furthest simulated time after a rewind, and otherwise to the end of the run. Embedded figures and exercises cannot skip to the end, since they may be asking for the result.
+/// Seeks to the furthest simulated time after a rewind, and otherwise to the end of the run.
+/// Embedded figures and exercises cannot skip to the end, since they may be asking for the result.
 fn to_end(context: &ActionContext) -> Result<Command, String> {
     let may_skip = !context.embedded && !context.has_exercise;
     match context.frame.known_until {
@@ -233,7 +238,8 @@ fn step_back(context: &ActionContext) -> Result<Command, String> {
     }
 }
 
-/// Returns a twentieth of the timeline in microseconds: a visible jump that does not disorient the user.
+/// Returns a twentieth of the timeline in microseconds: a visible jump that does not disorient the
+/// user.
 fn jump_distance(frame: &Frame) -> u64 {
     (frame.timeline_end.0 / 20).max(1)
 }
@@ -330,7 +336,8 @@ fn when_presenting(context: &ActionContext, request: PresentRequest) -> Result<C
     }
 }
 
-/// Toggles the race (a side-by-side comparison of policies), if the scenario has something to compare.
+/// Toggles the race (a side-by-side comparison of policies), if the scenario has something to
+/// compare.
 fn race(context: &ActionContext) -> Result<Command, String> {
     if context.frame.race_lanes.is_some() {
         Ok(Command::Race(false))
@@ -343,7 +350,8 @@ fn race(context: &ActionContext) -> Result<Command, String> {
     }
 }
 
-/// Opens a race between the current work predictor and the exact one, unless the predictor is already exact.
+/// Opens a race between the current work predictor and the exact one, unless the predictor is
+/// already exact.
 fn race_exact_predictor(context: &ActionContext) -> Result<Command, String> {
     match race(context)? {
         Command::Race(true) if context.frame.view.predict_policy.key == "exact" => {

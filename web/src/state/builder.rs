@@ -1,4 +1,5 @@
-//! The state of the visual system builder: its selection, the system read from the run, and its capacity search.
+//! The state of the visual system builder: its selection, the system read from the run, and its
+//! capacity search.
 
 use std::rc::Rc;
 use switchyard::race::Findings;
@@ -82,7 +83,8 @@ pub struct BuilderState {
 }
 
 impl BuilderState {
-    /// Creates the state for a run, with its first tier selected, or the control plane if it has no tiers.
+    /// Creates the state for a run, with its first tier selected, or the control plane if it has no
+    /// tiers.
     pub fn new(session: &Session, run_id: u32) -> Self {
         let system = Rc::new(System::from_config(session.to_config()));
         Self {
@@ -99,7 +101,8 @@ impl BuilderState {
         }
     }
 
-    /// Restores the state from a link's `token`, which is the path of the searched variable if there was a search.
+    /// Restores the state from a link's `token`, which is the path of the searched variable if
+    /// there was a search.
     pub fn from_link_token(token: &str, session: &Session, run_id: u32) -> Self {
         let state = Self::new(session, run_id);
         let varied = state
@@ -136,7 +139,8 @@ impl BuilderState {
         }
     }
 
-    /// Returns the variable to search over: the chosen one, or else the replicas of the busiest tier, or else the first.
+    /// Returns the variable to search over: the chosen one, or else the replicas of the busiest
+    /// tier, or else the first.
     pub fn variable(&self) -> Option<&Variable> {
         let variables = &self.system.variables;
         let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);

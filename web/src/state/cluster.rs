@@ -18,7 +18,8 @@ pub enum Source {
     Files(Vec<File>),
 }
 
-/// An opened cluster dump. Dumps are compared by identity, because files opened a second time may have changed.
+/// An opened cluster dump. Dumps are compared by identity, because files opened a second time may
+/// have changed.
 #[derive(Clone, Debug)]
 pub struct ClusterDump(pub(crate) Rc<Source>);
 
@@ -44,7 +45,8 @@ impl ClusterDump {
         }
     }
 
-    /// Returns the URL fragment for this dump. It is empty for local files, because browsers sync their history to other machines.
+    /// Returns the URL fragment for this dump. It is empty for local files, because browsers sync
+    /// their history to other machines.
     pub fn fragment(&self) -> String {
         match &*self.0 {
             Source::Example => EXAMPLE.to_owned(),

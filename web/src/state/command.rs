@@ -42,7 +42,8 @@ pub enum Command {
     Replay,
     /// Seeks to an event and selects its subject.
     ExplainEvent(Seq),
-    /// Seeks to a cause of the explained event and selects its subject, keeping the original explanation open.
+    /// Seeks to a cause of the explained event and selects its subject, keeping the original
+    /// explanation open.
     VisitCause(Seq),
     /// Changes the speed.
     SetSpeed(Speed),

@@ -28,7 +28,8 @@ pub enum Refusal {
     WalWithoutDatabase,
 }
 
-/// An opened database. Values are compared by identity, because a file opened a second time may have grown.
+/// An opened database. Values are compared by identity, because a file opened a second time may
+/// have grown.
 #[derive(Clone)]
 pub struct OpenedDatabase {
     /// The file's name.

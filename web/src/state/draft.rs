@@ -1,10 +1,13 @@
-//! Drafts: edited text that has not been applied, kept in local storage together with the base text that it was edited from.
+//! Drafts: edited text that has not been applied, kept in local storage together with the base text
+//! that it was edited from.
 //!
-//! A key holds `[base, text, base, text, ...]`, the newest draft first, and one draft for each base.
+//! A key holds `[base, text, base, text, ...]`, the newest draft first, and one draft for each
+//! base.
 
 use crate::browser;
 
-/// Maximum total size in bytes of the drafts under one key, including their bases. A site has about 5 MB of local storage.
+/// Maximum total size in bytes of the drafts under one key, including their bases. A site has about
+/// 5 MB of local storage.
 const BYTES_MAX: usize = 500_000;
 /// Maximum number of drafts under one key. The oldest is evicted first.
 const DRAFTS_MAX: usize = 8;
@@ -28,7 +31,8 @@ impl Draft {
         Self::rebase(key, base, base, text)
     }
 
-    /// Saves `text` as the draft of `base` and removes the draft of `old_base`. Returns whether it was stored.
+    /// Saves `text` as the draft of `base` and removes the draft of `old_base`. Returns whether it
+    /// was stored.
     pub fn rebase(key: &str, old_base: &str, base: &str, text: &str) -> bool {
         let mut drafts = read_all(key);
         drafts.retain(|draft| draft.base != base && draft.base != old_base);

@@ -22,7 +22,8 @@ pub struct ActiveExercise {
     pub(crate) inputs: Vec<Step>,
     /// The result of grading, or `None` while there are no inputs.
     pub(crate) outcome: Option<Result<Grade, RuleViolation>>,
-    /// The completion code, if the inputs solve the exercise. Playback may not have revealed that yet.
+    /// The completion code, if the inputs solve the exercise. Playback may not have revealed that
+    /// yet.
     code: Option<String>,
     /// Whether playback has reached the time at which the exercise is solved.
     is_revealed: bool,
@@ -60,7 +61,8 @@ impl ActiveExercise {
         }
     }
 
-    /// Parses an exercise from a key, a link or a file's text, for the student named in the page URL.
+    /// Parses an exercise from a key, a link or a file's text, for the student named in the page
+    /// URL.
     ///
     /// # Errors
     /// Returns an error if `text` does not describe a valid exercise.
@@ -73,10 +75,12 @@ impl ActiveExercise {
         Self::new(assignment.for_student(&address::student()))
     }
 
-    /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL, then the built-in ones.
+    /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL,
+    /// then the built-in ones.
     pub fn from_config(config: &RunConfig, current: Option<&Self>) -> Option<Self> {
         let scenario = &config.scenario;
-        // The title distinguishes an exercise from a scenario whose parameter was adjusted to give the same run.
+        // The title distinguishes an exercise from a scenario whose parameter was adjusted to give
+        // the same run.
         let has_same_scenario = |exercise: &Self| {
             exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario)
         };
@@ -93,7 +97,8 @@ impl ActiveExercise {
         current.cloned().filter(matches_config).or_else(from_url).or_else(builtin)
     }
 
-    /// Returns whether the configuration is this coding exercise's scenario, with any script and seed.
+    /// Returns whether the configuration is this coding exercise's scenario, with any script and
+    /// seed.
     fn is_attempted_in(&self, RunConfig { scenario, additions, .. }: &RunConfig) -> bool {
         let attempt = self
             .assignment
@@ -115,7 +120,8 @@ impl ActiveExercise {
         browser::store(&self.storage_key(SOLUTION_KIND), source);
     }
 
-    /// Makes a solution from another computer the latest draft. Does nothing if this browser has already seen it, so that later edits survive.
+    /// Makes a solution from another computer the latest draft. Does nothing if this browser has
+    /// already seen it, so that later edits survive.
     pub fn adopt_solution(&self, source: &str) {
         let is_new = browser::load(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
         if is_new && Draft::save(&self.draft_key(), source, source) {
@@ -123,7 +129,8 @@ impl ActiveExercise {
         }
     }
 
-    /// Returns the storage key for `kind`. The key includes the student ID, because students share computers.
+    /// Returns the storage key for `kind`. The key includes the student ID, because students share
+    /// computers.
     fn storage_key(&self, kind: &str) -> String {
         let student = self.assignment.student().map(|id| format!("@{id}")).unwrap_or_default();
         format!("{kind}-{}{student}", self.assignment.name())
@@ -134,7 +141,8 @@ impl ActiveExercise {
         browser::load(&self.storage_key("code"))
     }
 
-    /// Stores a completion code so that it survives a reload, even in an embedded figure, whose URL does not encode the run.
+    /// Stores a completion code so that it survives a reload, even in an embedded figure, whose URL
+    /// does not encode the run.
     pub fn store_code(&self, code: &str) {
         browser::store(&self.storage_key("code"), code);
     }
@@ -149,7 +157,9 @@ impl ActiveExercise {
         &self.assignment.exercise().scenario
     }
 
-    /// Returns whether applying a policy restarts the exercise. It does if no inputs or time remain, and in a built-in exercise that allows only one input. A teacher's exercise may instead depend on the timing.
+    /// Returns whether applying a policy restarts the exercise. It does if no inputs or time
+    /// remain, and in a built-in exercise that allows only one input. A teacher's exercise may
+    /// instead depend on the timing.
     pub fn starts_over_for_policy(&self, is_at_end: bool) -> bool {
         let max = self.assignment.exercise().inputs_max;
         self.inputs.len() >= max || is_at_end || max == 1 && !self.assignment.is_custom()
@@ -205,7 +215,8 @@ impl ActiveExercise {
         browser::store(STORAGE_KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }
 
-    /// Returns the status of each goal in display order: conditions to reach, conditions to avoid, then conditions that must hold at the end.
+    /// Returns the status of each goal in display order: conditions to reach, conditions to avoid,
+    /// then conditions that must hold at the end.
     pub(crate) fn goals(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
         let Exercise { reach, never, end, .. } = self.assignment.exercise();
         let Some(Ok(grade)) = &self.outcome else {

@@ -17,7 +17,8 @@ pub struct JobTable {
     pub method: Method,
     /// The scheduling conventions on which textbooks differ.
     pub settings: Settings,
-    /// The state of practice mode, in which the table is generated from a seed and the student draws the chart.
+    /// The state of practice mode, in which the table is generated from a seed and the student
+    /// draws the chart.
     pub practice: Option<Practice>,
     /// The rows from before practice mode, kept until the user edits the table.
     pub rows_before_practice: Option<Vec<Row>>,
@@ -98,7 +99,8 @@ impl JobTable {
         }
     }
 
-    /// Reconstructs the table from a configuration that it generated, and from the `settings` and `practice` parameters of its link.
+    /// Reconstructs the table from a configuration that it generated, and from the `settings` and
+    /// `practice` parameters of its link.
     pub fn from_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
         let (set, method) = JobSet::from_config(config, Settings::from_link_word(settings))?;
         let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
@@ -119,7 +121,8 @@ impl JobTable {
         Self::new(rows, Method::Basic(Discipline::Srtf), rules.into())
     }
 
-    /// Returns the table for a URL fragment: `jobs`, `practice`, or practice with a method, such as `practice=rr`.
+    /// Returns the table for a URL fragment: `jobs`, `practice`, or practice with a method, such as
+    /// `practice=rr`.
     pub fn from_fragment(fragment: &str) -> Option<Self> {
         let mut jobs = Self::example();
         if fragment != "jobs" {
@@ -144,7 +147,8 @@ impl JobTable {
         self.job_set().0.config(self.method)
     }
 
-    /// Applies `request`, ignoring requests that the page itself handles. Returns whether the resulting run has changed.
+    /// Applies `request`, ignoring requests that the page itself handles. Returns whether the
+    /// resulting run has changed.
     pub fn change(&mut self, request: JobsRequest) -> bool {
         let old_rows = self.rows.clone();
         let old_settings = self.settings.clone();

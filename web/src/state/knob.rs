@@ -1,4 +1,5 @@
-//! The state of a scenario's knob: a parameter that the user can switch between preset values to compare outcomes.
+//! The state of a scenario's knob: a parameter that the user can switch between preset values to
+//! compare outcomes.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -49,12 +50,14 @@ impl KnobState {
         Some(knob.choices.get(self.choice)?.apply_to(&self.base_scenario))
     }
 
-    /// Returns the token for a link, such as `metastable/1`. Returns `None` for a custom scenario, whose base would double the link's length.
+    /// Returns the token for a link, such as `metastable/1`. Returns `None` for a custom scenario,
+    /// whose base would double the link's length.
     pub fn link_token(&self) -> Option<String> {
         Some(format!("{}/{}", library::builtins().nth(self.builtin_index?)?.0, self.choice))
     }
 
-    /// Parses a link's token. Links are untrusted and may come from another version, so the token is accepted only if it reproduces `config`.
+    /// Parses a link's token. Links are untrusted and may come from another version, so the token
+    /// is accepted only if it reproduces `config`.
     pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtins().position(|(candidate, _)| candidate == key)?;
@@ -67,14 +70,16 @@ impl KnobState {
     }
 }
 
-/// A run's knob and the run's outcomes under different values of it, computed once and shared by all components.
+/// A run's knob and the run's outcomes under different values of it, computed once and shared by
+/// all components.
 #[derive(Clone, Default)]
 pub struct KnobComparison {
     /// The run ID and language for which `knob` was computed.
     key: Option<(u32, Lang)>,
     knob: Option<Rc<Knob>>,
     chosen: usize,
-    /// The final frames of this run and of the baseline run before the knob changed. Each is `None` if it is not known yet, the knob is untouched, or manual inputs also affect the result.
+    /// The final frames of this run and of the baseline run before the knob changed. Each is `None`
+    /// if it is not known yet, the knob is untouched, or manual inputs also affect the result.
     final_frames: [Option<Frame>; 2],
     /// The outcomes of this run and of the baseline run, in that order.
     pub outcomes: [Option<Rc<Outcome>>; 2],

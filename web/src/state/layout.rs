@@ -1,4 +1,5 @@
-//! The page layout, including the panel height and the pinned panel. It is persisted in local storage.
+//! The page layout, including the panel height and the pinned panel. It is persisted in local
+//! storage.
 
 use crate::browser;
 use switchyard_picture::numbers;

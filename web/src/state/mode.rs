@@ -1,6 +1,8 @@
 //! The mode: the one view that fills the page between its bars.
 //!
-//! The mode is derived rather than stored, because one mode may cover another: a race opened behind the job table appears when the table is closed. Presenting and embedding are not modes; they wrap one.
+//! The mode is derived rather than stored, because one mode may cover another: a race opened behind
+//! the job table appears when the table is closed. Presenting and embedding are not modes; they
+//! wrap one.
 
 use super::builder::BuilderState;
 use super::cluster::ClusterDump;

@@ -21,7 +21,8 @@ pub enum SaveCommand {
     Fetch(Box<SavedRun>),
     /// Opens a saved run, given the link loaded by `Fetch`.
     Open(Box<SavedRun>, String),
-    /// Takes over the autosave of the closed tab with the given ID, whose state the page already shows.
+    /// Takes over the autosave of the closed tab with the given ID, whose state the page already
+    /// shows.
     Adopt(String),
     /// Imports a file's runs into the saved runs, given its name and bytes.
     Import(String, Vec<u8>),

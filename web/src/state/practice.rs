@@ -11,7 +11,8 @@ pub struct Practice {
     pub has_io: bool,
     /// The correct chart, or `None` if it has too many time slots to draw.
     pub slots: Option<Slots>,
-    /// The job index entered in each time slot. `Some(None)` means idle, and `None` means not filled in.
+    /// The job index entered in each time slot. `Some(None)` means idle, and `None` means not
+    /// filled in.
     pub answer: Vec<Option<Option<usize>>>,
     /// The slot that is filled in next.
     pub cursor: usize,
@@ -19,7 +20,8 @@ pub struct Practice {
     pub is_checked: bool,
 }
 
-/// A request in practice mode. Key presses may outpace rendering, so no request depends on rendered state.
+/// A request in practice mode. Key presses may outpace rendering, so no request depends on rendered
+/// state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PracticeRequest {
     /// Starts a problem with the given seed, with or without I/O.
@@ -39,7 +41,8 @@ pub enum PracticeRequest {
 }
 
 impl Practice {
-    /// Returns the first wrong slot, or else the first blank one, or `None` if the chart is correct.
+    /// Returns the first wrong slot, or else the first blank one, or `None` if the chart is
+    /// correct.
     pub fn first_unsolved_slot(&self) -> Option<usize> {
         let slots = self.slots.as_ref()?;
         let is_blank = |slot: &usize| self.answer.get(*slot).is_none_or(Option::is_none);

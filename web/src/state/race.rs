@@ -1,4 +1,5 @@
-//! The state of a race, which runs one workload under several configurations (lanes), and the requests that change it.
+//! The state of a race, which runs one workload under several configurations (lanes), and the
+//! requests that change it.
 
 use crate::background::{SweepPlan, SweepStatus};
 use switchyard::scenario::{Binding, Input};

@@ -1,10 +1,21 @@
-//! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a closed tab.
+//! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a
+//! closed tab.
 //!
-//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches with their inputs, the time, the view and hashes. A [`SavedRun`] stored with it describes the run without decoding it. Anything read from browser storage or a file is untrusted and is validated like any link.
+//! A run is stored as the text of a link ([`switchyard::link`]): the scenario, the branches with
+//! their inputs, the time, the view and hashes. A [`SavedRun`] stored with it describes the run
+//! without decoding it. Anything read from browser storage or a file is untrusted and is validated
+//! like any link.
 //!
-//! A tab autosaves only after a manual change, since a user who just follows a link or watches has nothing to lose. It saves under its own ID, half a second after a change and every few seconds during playback. It also holds a lock named after that ID, so a free lock means that the tab was closed or crashed.
+//! A tab autosaves only after a manual change, since a user who just follows a link or watches has
+//! nothing to lose. It saves under its own ID, half a second after a change and every few seconds
+//! during playback. It also holds a lock named after that ID, so a free lock means that the tab was
+//! closed or crashed.
 //!
-//! The newest autosave of a closed tab is offered once, within a day. It is offered to a page whose URL has no run, or whose URL equals the closed tab's but lacks some of its state (a reload after a crash). The first user action dismisses the offer. The last few autosaves remain in the saved runs dialog, listed as unsaved, for a month. Saving a run or starting another leaves nothing to offer.
+//! The newest autosave of a closed tab is offered once, within a day. It is offered to a page whose
+//! URL has no run, or whose URL equals the closed tab's but lacks some of its state (a reload after
+//! a crash). The first user action dismisses the offer. The last few autosaves remain in the saved
+//! runs dialog, listed as unsaved, for a month. Saving a run or starting another leaves nothing to
+//! offer.
 
 pub mod tab_locks;
 pub mod file;
@@ -128,7 +139,8 @@ impl SavedRun {
         }
     }
 
-    /// Returns the parts of a one-line summary: the time, length, branch count and number of manual inputs.
+    /// Returns the parts of a one-line summary: the time, length, branch count and number of manual
+    /// inputs.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
         let mut parts = vec![lang.fill(Text::SavedAt, &[&format_time(self.at)])];
         if self.length > self.at {
@@ -145,7 +157,8 @@ impl SavedRun {
     }
 }
 
-/// Returns a new ID made of a timestamp, so that IDs sort by creation time, and `random`, a number from 0 to 1.
+/// Returns a new ID made of a timestamp, so that IDs sort by creation time, and `random`, a number
+/// from 0 to 1.
 pub fn fresh_id(now_ms: u64, random: f64) -> String {
     format!("{now_ms:013}-{:08x}", (random * f64::from(u32::MAX)) as u32)
 }
@@ -172,7 +185,8 @@ pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
         .unwrap_or_else(|| requested.clone())
 }
 
-/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom scenario or race lanes.
+/// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
+/// scenario or race lanes.
 pub fn is_worth_keeping(run_link: &RunLink) -> bool {
     let link = &run_link.link;
     let is_untouched =
@@ -195,7 +209,8 @@ pub enum Recovery {
     AlreadyRestored(String),
 }
 
-/// Returns the recovery for a page opened at `address`, and the IDs of autosaves that exceed the age or count limit. `open_tabs` holds the IDs of tabs that are still open.
+/// Returns the recovery for a page opened at `address`, and the IDs of autosaves that exceed the
+/// age or count limit. `open_tabs` holds the IDs of tabs that are still open.
 pub fn find_closed_tabs(
     entries: &[SavedRun],
     open_tabs: &BTreeSet<String>,

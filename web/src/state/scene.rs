@@ -16,7 +16,8 @@ pub struct Scene {
     pub frame: Frame,
     /// The UI state.
     pub ui: Rc<Ui>,
-    /// The scenario's adjustable parameter (knob) and the run's outcomes under different values of it.
+    /// The scenario's adjustable parameter (knob) and the run's outcomes under different values of
+    /// it.
     pub knob_comparison: super::knob::KnobComparison,
     /// The callback that sends commands to the root component.
     pub emit: Callback<Command>,

@@ -1,6 +1,8 @@
 //! The state of the script editor, and the requests that change it.
 //!
-//! The active script is stored in the scenario, so links, undo and races do not depend on this state. The editor's source differs from it only while the source has an error or the interpreter is loading.
+//! The active script is stored in the scenario, so links, undo and races do not depend on this
+//! state. The editor's source differs from it only while the source has an error or the interpreter
+//! is loading.
 
 use super::draft::Draft;
 use super::exercise::ActiveExercise;
@@ -41,7 +43,8 @@ impl EditorState {
         }
     }
 
-    /// Returns the editor state with the draft for `role`, unless the scenario's script differs from the draft's base. Falls back to that script, and then to the role's first example.
+    /// Returns the editor state with the draft for `role`, unless the scenario's script differs
+    /// from the draft's base. Falls back to that script, and then to the role's first example.
     pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let is_applicable = |draft: &Draft| {
@@ -61,7 +64,8 @@ impl EditorState {
         Self { role, source: source.into(), status: Status::Untried }
     }
 
-    /// Returns the editor state for a coding exercise. At its start, the student's stored source is restored.
+    /// Returns the editor state for a coding exercise. At its start, the student's stored source is
+    /// restored.
     fn for_exercise(scenario: &Scenario, exercise: &ActiveExercise) -> Option<Self> {
         let coding = exercise.assignment.coding()?;
         if scenario != exercise.scenario() {

@@ -58,7 +58,8 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
 pub struct LoadedLink {
     /// The run, paused at the link's time.
     pub player: Player,
-    /// The point at which the replay diverged from the shared run, if it did, and the engine version that made the link.
+    /// The point at which the replay diverged from the shared run, if it did, and the engine
+    /// version that made the link.
     pub divergence: Option<(Departure, String)>,
     /// The UI state stored in the link, with defaults for everything else.
     pub ui: Ui,
@@ -91,7 +92,8 @@ pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
     Ok(LoadedLink { ui: ui_for(view_request, &player), player, divergence })
 }
 
-/// Returns the UI state requested by a link or an embedded figure's URL, with defaults for everything else.
+/// Returns the UI state requested by a link or an embedded figure's URL, with defaults for
+/// everything else.
 pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
     let param = |key: &str| request.params.get(key).map(String::as_str);

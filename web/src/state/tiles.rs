@@ -1,4 +1,5 @@
-//! The positions of the map's tiles: written by the map when it is laid out, read by the painter with every frame.
+//! The positions of the map's tiles: written by the map when it is laid out, read by the painter
+//! with every frame.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -7,7 +8,8 @@ use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::geometry::{Point, Rect};
 use yew::Callback;
 
-/// Tile positions shared between the worker map and the message painter. One instance lives as long as the page.
+/// Tile positions shared between the worker map and the message painter. One instance lives as long
+/// as the page.
 #[derive(Clone, Default)]
 pub struct Tiles {
     /// The layouts of the main stage and of the compared branch's stage, in that order.
@@ -59,7 +61,8 @@ impl Tiles {
         }
     }
 
-    /// Returns the centre of a worker's tile for a map displayed in `bounds`, clamped to the edge if the tile is scrolled out of view.
+    /// Returns the centre of a worker's tile for a map displayed in `bounds`, clamped to the edge
+    /// if the tile is scrolled out of view.
     pub fn centre(&self, side: StageSide, id: NodeId, bounds: Rect) -> Option<Point> {
         let layout = self.layouts[usize::from(side == StageSide::Compared)].borrow();
         let [x, y] = layout.centres.get(id.index()).copied()??;

@@ -57,7 +57,8 @@ pub struct Banner {
     pub field: String,
     /// Whether this is a notice rather than an error.
     pub is_notice: bool,
-    /// Whether the banner concerns the table in [`Ui::column_mapping`] and links to the column dialog.
+    /// Whether the banner concerns the table in [`Ui::column_mapping`] and links to the column
+    /// dialog.
     pub offers_columns: bool,
 }
 
@@ -144,7 +145,8 @@ pub struct Ui {
     pub builtin_index: Option<usize>,
     /// Number of workers if the default scenario is running, at its original or another size.
     pub scaled_workers: Option<u16>,
-    /// Whether the user chose the scenario's picture over the whole cluster, or `None` if they have not chosen.
+    /// Whether the user chose the scenario's picture over the whole cluster, or `None` if they have
+    /// not chosen.
     pub prefers_picture: Option<bool>,
     /// The setting of the picture's knob (adjustable parameter), if the user has changed it.
     pub knob: Option<KnobState>,
@@ -152,7 +154,8 @@ pub struct Ui {
     pub is_dragging_file: bool,
     /// The page layout.
     pub layout: Layout,
-    /// The layout when embedded as a figure in another page, or `None` in the standalone playground.
+    /// The layout when embedded as a figure in another page, or `None` in the standalone
+    /// playground.
     pub embed: Option<EmbedLayout>,
     /// The job table, shown instead of the stage and panels.
     pub jobs: Option<JobTable>,
@@ -184,14 +187,16 @@ impl Ui {
         Selection { selected: self.selected, event: self.selected_event }
     }
 
-    /// Returns whether the panels and inspector are shown: on request, or when a selected event or open panel needs them. The script editor and the builder replace them.
+    /// Returns whether the panels and inspector are shown: on request, or when a selected event or
+    /// open panel needs them. The script editor and the builder replace them.
     pub fn shows_details(&self) -> bool {
         let is_requested =
             self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
         is_requested && self.editor.is_none() && self.builder.is_none()
     }
 
-    /// Returns whether the timeline grows with the run. That suits the introductory scenario, which is about user actions seconds apart and has no final result to seek to.
+    /// Returns whether the timeline grows with the run. That suits the introductory scenario, which
+    /// is about user actions seconds apart and has no final result to seek to.
     pub fn has_growing_timeline(&self) -> bool {
         self.is_intro_scenario()
             && self.embed.is_none()
@@ -199,7 +204,8 @@ impl Ui {
             && self.presentation.is_none()
     }
 
-    /// Returns whether the run is computed ahead of playback. Timeline marks and the result would spoil the question posed by a figure, exercise or lecture.
+    /// Returns whether the run is computed ahead of playback. Timeline marks and the result would
+    /// spoil the question posed by a figure, exercise or lecture.
     pub fn looks_ahead(&self) -> bool {
         let may_pose_question =
             self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
@@ -243,7 +249,8 @@ impl Ui {
             && self.embed.is_none_or(|embed| embed.stage)
     }
 
-    /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage` always expect the whole cluster.
+    /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage`
+    /// always expect the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
         frame.picture_kind != switchyard::subject::PictureKind::Cluster
             && (self.editor.is_some() || self.embed.is_none_or(|embed| embed.starts_with_picture))
@@ -260,12 +267,14 @@ impl Ui {
         self.presentation.map_or(self.theme, Presentation::theme)
     }
 
-    /// Returns whether playback slows down automatically around elections. Embedded figures keep a constant speed.
+    /// Returns whether playback slows down automatically around elections. Embedded figures keep a
+    /// constant speed.
     pub fn has_auto_slowdown(&self) -> bool {
         self.layout.auto_slowdown && self.embed.is_none()
     }
 
-    /// Shows the panel for `tab`, also on a phone. Closes the builder and, outside an exercise, the script editor.
+    /// Shows the panel for `tab`, also on a phone. Closes the builder and, outside an exercise, the
+    /// script editor.
     pub fn show_panel(&mut self, tab: Tab) {
         self.tab = tab;
         self.pane = Pane::Panel;

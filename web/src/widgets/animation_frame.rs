@@ -15,7 +15,8 @@ pub struct AnimationFrame {
 }
 
 impl AnimationFrame {
-    /// Creates a wrapper that calls `tick` for each requested frame, with the timestamp in milliseconds.
+    /// Creates a wrapper that calls `tick` for each requested frame, with the timestamp in
+    /// milliseconds.
     pub fn new(tick: Callback<f64>) -> Self {
         let pending = Rc::new(Cell::new(None));
         let shared_pending = Rc::clone(&pending);

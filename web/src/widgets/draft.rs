@@ -1,6 +1,7 @@
 //! An input that preserves an edit in progress (typing or dragging) across re-renders.
 //!
-//! Yew writes the `value` of an `<input>` on every render, and playback renders ten times a second. An input that reports on `change` therefore omits `value` and is wrapped in a [`DraftInput`].
+//! Yew writes the `value` of an `<input>` on every render, and playback renders ten times a second.
+//! An input that reports on `change` therefore omits `value` and is wrapped in a [`DraftInput`].
 
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -16,10 +17,12 @@ pub struct Props {
     pub children: Html,
 }
 
-/// A wrapper that writes the committed value to its input only when that value changes or an edit ends.
+/// A wrapper that writes the committed value to its input only when that value changes or an edit
+/// ends.
 pub struct DraftInput {
     field: NodeRef,
-    /// The value last written. Reset to `None` after an edit, because the edit may have been rejected or rounded.
+    /// The value last written. Reset to `None` after an edit, because the edit may have been
+    /// rejected or rounded.
     written: Option<AttrValue>,
 }
 

@@ -1,4 +1,5 @@
-//! An SVG container whose content is drawn by a callback and redrawn on resize. The style sheet or the caller sets the size.
+//! An SVG container whose content is drawn by a callback and redrawn on resize. The style sheet or
+//! the caller sets the size.
 
 use super::reconcile::{Mirrored, mirror};
 use crate::browser;
@@ -7,7 +8,8 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder};
 use web_sys::Element;
 use yew::{Component, Context, Html, NodeRef, Properties, html};
 
-/// Renders a container that `draw` fills. `height` is in pixels and defaults to the style sheet's. Without a `label`, the drawing is hidden from screen readers.
+/// Renders a container that `draw` fills. `height` is in pixels and defaults to the style sheet's.
+/// Without a `label`, the drawing is hidden from screen readers.
 pub fn drawing(
     label: Option<String>,
     height: Option<f64>,

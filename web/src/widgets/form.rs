@@ -7,7 +7,8 @@ use web_sys::HtmlInputElement;
 use yew::TargetCast;
 use yew::{AttrValue, Callback, Event, Html, html};
 
-/// Renders a drop-down list of `(value, label)` options. `on_select` receives the index of the chosen one.
+/// Renders a drop-down list of `(value, label)` options. `on_select` receives the index of the
+/// chosen one.
 pub(crate) fn chooser(
     scene: &Scene,
     label: Text,

@@ -1,4 +1,5 @@
-//! Glossary terms with one-line definitions, which [`crate::shell::tooltip`] shows on tap, focus or hover. A metric's definition is its formula.
+//! Glossary terms with one-line definitions, which [`crate::shell::tooltip`] shows on tap, focus or
+//! hover. A metric's definition is its formula.
 
 use crate::state::Scene;
 use switchyard_picture::text::{Text, meaning};

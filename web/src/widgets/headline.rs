@@ -47,7 +47,8 @@ fn sentence(scene: &Scene, message: String) -> Html {
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
 }
 
-/// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js` defines the element.
+/// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js`
+/// defines the element.
 pub fn related(scene: &Scene) -> Html {
     let address = scene.ui.base_builtin_key().map(|key| format!("play/#{key}"));
     html! { <switchyard-related of={address} lang={scene.ui.lang.tag()} /> }
@@ -61,14 +62,16 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
     html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
-/// Returns the label and command for starting a policy race, which is offered when there is no node to crash.
+/// Returns the label and command for starting a policy race, which is offered when there is no node
+/// to crash.
 pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
     let command =
         ActionContext::new(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
     Some((scene.translate(Text::LeadRace).to_owned(), Some(command)))
 }
 
-/// Returns the headline of a built-in scenario, or the first sentence of another scenario's summary.
+/// Returns the headline of a built-in scenario, or the first sentence of another scenario's
+/// summary.
 pub fn summary(scene: &Scene) -> String {
     if has_policy_by_hand(&scene.frame) {
         return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);

@@ -1,4 +1,5 @@
-//! The knob, a control for a scenario's adjustable parameter: a slider for a quantity, or labelled segments for named alternatives.
+//! The knob, a control for a scenario's adjustable parameter: a slider for a quantity, or labelled
+//! segments for named alternatives.
 
 use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
@@ -14,7 +15,8 @@ pub fn knob(scene: &Scene) -> Html {
     html! { if scene.ui.shows_picture(&scene.frame) && !has_policy_by_hand(&scene.frame) { { control(scene) } } }
 }
 
-/// Returns whether the user has changed a policy manually. The knob and headline must then stop naming the scenario's policy.
+/// Returns whether the user has changed a policy manually. The knob and headline must then stop
+/// naming the scenario's policy.
 pub fn has_policy_by_hand(frame: &Frame) -> bool {
     frame
         .session()

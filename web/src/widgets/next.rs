@@ -1,4 +1,5 @@
-//! The suggestion shown when a run ends: an untried value of the scenario's parameter (knob), or else the next scenario.
+//! The suggestion shown when a run ends: an untried value of the scenario's parameter (knob), or
+//! else the next scenario.
 
 use crate::state::{Command, Scene};
 use switchyard_picture::library;

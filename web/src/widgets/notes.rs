@@ -1,4 +1,5 @@
-//! Notes about settings that have no effect or do not fit together: as a list, and as a bar above the page that unfolds to that list.
+//! Notes about settings that have no effect or do not fit together: as a list, and as a bar above
+//! the page that unfolds to that list.
 
 use crate::state::{Mode, Scene};
 use switchyard::scenario::Note;
@@ -6,7 +7,8 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use switchyard_text::capitalised;
 use yew::{Html, html};
 
-/// Renders the notes bar. It is hidden in a race, whose lanes show their own notes, and in embedded figures, whose readers cannot act on them.
+/// Renders the notes bar. It is hidden in a race, whose lanes show their own notes, and in embedded
+/// figures, whose readers cannot act on them.
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.notes.is_empty()
         && scene.ui.embed.is_none()
@@ -23,7 +25,8 @@ pub fn bar(scene: &Scene) -> Html {
 
 fn collapsible_bar(scene: &Scene) -> Html {
     let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
-    // A note without a path is a warning about the whole scenario. The text before its colon names the problem.
+    // A note without a path is a warning about the whole scenario. The text before its colon names
+    // the problem.
     let (title, paths) = match scene.frame.notes.iter().find(|note| note.path.is_empty()) {
         Some(warning) => (headline(&scene.ui.lang.translate_error(&warning.reason)), String::new()),
         None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),

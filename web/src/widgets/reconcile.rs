@@ -1,6 +1,8 @@
-//! Reconciles the children of an SVG DOM element with the output of an `SvgBuilder`, writing only the differences.
+//! Reconciles the children of an SVG DOM element with the output of an `SvgBuilder`, writing only
+//! the differences.
 //!
-//! Keyed elements keep their DOM node, so they animate smoothly and retain the focus. The others are matched in order.
+//! Keyed elements keep their DOM node, so they animate smoothly and retain the focus. The others
+//! are matched in order.
 
 use switchyard_diagram::svg::Element;
 use web_sys::{Document, Element as Dom};
@@ -20,7 +22,9 @@ fn key(element: &Element) -> Option<&str> {
         .then(|| element.attribute("data-key").or_else(|| element.attribute("data-touch")))?
 }
 
-/// Updates the children of `parent` from `old` to `new`, and returns the state for the next call. DOM errors are ignored, because they require malformed names or values, which `SvgBuilder` does not produce.
+/// Updates the children of `parent` from `old` to `new`, and returns the state for the next call.
+/// DOM errors are ignored, because they require malformed names or values, which `SvgBuilder` does
+/// not produce.
 pub fn mirror(
     document: &Document,
     parent: &Dom,

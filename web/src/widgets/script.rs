@@ -1,4 +1,5 @@
-//! Script controls outside the editor: the button that opens it, and the notice shown when a script halts the run.
+//! Script controls outside the editor: the button that opens it, and the notice shown when a script
+//! halts the run.
 
 use super::icons::icon;
 use crate::state::script::ScriptRequest;
@@ -22,7 +23,8 @@ pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     }
 }
 
-/// Renders a notice if a script has halted the run, unless the editor already shows the failing line.
+/// Renders a notice if a script has halted the run, unless the editor already shows the failing
+/// line.
 pub fn halt_notice(scene: &Scene) -> Html {
     let role = scene.frame.session().world().script_fault().map(|halt| halt.role);
     role.map(|role| notice(scene, role)).unwrap_or_default()

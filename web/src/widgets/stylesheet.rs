@@ -1,4 +1,5 @@
-//! A constructed style sheet for dynamic CSS rules. A content security policy that forbids `<style>` elements still allows it, because markup cannot inject one.
+//! A constructed style sheet for dynamic CSS rules. A content security policy that forbids
+//! `<style>` elements still allows it, because markup cannot inject one.
 
 use crate::browser;
 use js_sys::{Array, Reflect};

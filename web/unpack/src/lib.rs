@@ -1,12 +1,15 @@
-//! LZMA2 compression for the site's large wasm programs. The result is a quarter smaller than with gzip, the only format that every static host and browser supports.
+//! LZMA2 compression for the site's large wasm programs. The result is a quarter smaller than with
+//! gzip, the only format that every static host and browser supports.
 //!
-//! The bundler calls [`pack`]. In wasm this crate is the decoder of `static/loader/download.js`, and imports nothing.
+//! The bundler calls [`pack`]. In wasm this crate is the decoder of `static/loader/download.js`,
+//! and imports nothing.
 
 use std::io::{self, Write as _};
 
 use lzma_rust2::{Action, Lzma2Options, Lzma2Stream, Lzma2Writer};
 
-/// The dictionary size in bytes. It exceeds every program's size, so a match can reach back to the start.
+/// The dictionary size in bytes. It exceeds every program's size, so a match can reach back to the
+/// start.
 const DICTIONARY: u32 = 8 << 20;
 
 /// Compresses `content` into a raw LZMA2 stream.
@@ -51,7 +54,8 @@ impl Unpacker {
     }
 }
 
-/// The loader writes a piece at the address that `reserve` returns, calls `unpack`, and reads the result at `buffer`.
+/// The loader writes a piece at the address that `reserve` returns, calls `unpack`, and reads the
+/// result at `buffer`.
 #[cfg(target_arch = "wasm32")]
 #[expect(unsafe_code, reason = "an export needs an unmangled name")]
 mod exports {
@@ -69,7 +73,8 @@ mod exports {
         })
     }
 
-    /// Decompresses the buffer and returns the result's length, or -1 if the stream is not valid LZMA2.
+    /// Decompresses the buffer and returns the result's length, or -1 if the stream is not valid
+    /// LZMA2.
     #[unsafe(no_mangle)]
     extern "C" fn unpack() -> isize {
         STATE.with_borrow_mut(|(unpacker, buffer)| {

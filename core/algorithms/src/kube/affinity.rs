@@ -1,6 +1,8 @@
 //! Node affinity: the filters `NodeName` and `NodeAffinity`, and the score `NodeAffinity`.
 //!
-//! **Filter**: the node has the name and labels that the pod requires, and matches at least one required term. **Score**: the total weight of the preferred terms that the node matches, both the pod's and those added by the scheduler profile.
+//! **Filter**: the node has the name and labels that the pod requires, and matches at least one
+//! required term. **Score**: the total weight of the preferred terms that the node matches, both
+//! the pod's and those added by the scheduler profile.
 
 use super::Invalid;
 use super::funnel::Reason;
@@ -33,7 +35,8 @@ impl NodeTerm {
 /// The nodes that a pod needs or prefers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeAffinity {
-    /// Terms of which a node must match at least one. `None` allows every node, and an empty list allows none.
+    /// Terms of which a node must match at least one. `None` allows every node, and an empty list
+    /// allows none.
     pub required: Option<Vec<NodeTerm>>,
     /// Terms that raise the score of the nodes that match them.
     pub preferred: Vec<Weighted<NodeTerm>>,
@@ -54,14 +57,16 @@ pub(super) fn admits(pod: &PodTemplate, node: &Node) -> bool {
     pod.node_name.as_ref().is_none_or(|name| *name == node.name) && matches_required(pod, node)
 }
 
-/// Returns whether `node` satisfies the pod's node selector and required node affinity. Topology spread uses this check, which ignores `node_name`.
+/// Returns whether `node` satisfies the pod's node selector and required node affinity. Topology
+/// spread uses this check, which ignores `node_name`.
 pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
     let selected = pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
     let terms = pod.node_affinity.required.as_ref();
     selected && terms.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
 }
 
-/// Returns a rejection reason for the first entry of the pod's node selector that `node` does not match.
+/// Returns a rejection reason for the first entry of the pod's node selector that `node` does not
+/// match.
 pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
     let (key, value) =
         pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
@@ -78,7 +83,8 @@ pub(super) fn is_unmet(pod: &PodTemplate, node: &Node) -> bool {
     terms.is_some_and(|terms| !terms.iter().any(|term| term.matches(node)))
 }
 
-/// Returns the total weight of the preferred terms, from `pod` and from `added`, that `node` matches.
+/// Returns the total weight of the preferred terms, from `pod` and from `added`, that `node`
+/// matches.
 pub(super) fn raw_score(pod: &PodTemplate, added: &[Weighted<NodeTerm>], node: &Node) -> i64 {
     let terms = pod.node_affinity.preferred.iter().chain(added);
     terms

@@ -1,6 +1,10 @@
-//! Resource allocation scores: `NodeResourcesFit` with its three strategies, and `NodeResourcesBalancedAllocation`.
+//! Resource allocation scores: `NodeResourcesFit` with its three strategies, and
+//! `NodeResourcesBalancedAllocation`.
 //!
-//! Both compute, for each resource, the total requests on the node if the pod were added. They skip resources that the node lacks, and extended resources (all but CPU, memory and ephemeral storage) that the pod does not request. `NodeResourcesFit` assumes default requests for containers that specify no CPU or memory; balanced allocation does not.
+//! Both compute, for each resource, the total requests on the node if the pod were added. They skip
+//! resources that the node lacks, and extended resources (all but CPU, memory and ephemeral
+//! storage) that the pod does not request. `NodeResourcesFit` assumes default requests for
+//! containers that specify no CPU or memory; balanced allocation does not.
 
 use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage, Template};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
@@ -18,7 +22,8 @@ pub enum Strategy {
     RequestedToCapacityRatio(BrokenLinear),
 }
 
-/// A piecewise linear function through a list of points. It is constant before the first point and after the last.
+/// A piecewise linear function through a list of points. It is constant before the first point and
+/// after the last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokenLinear {
     /// The `(x, y)` points. Invariant: the list is not empty, and `x` is strictly increasing.
@@ -30,7 +35,8 @@ impl BrokenLinear {
     ///
     /// # Errors
     ///
-    /// Returns an error if `points` is empty, `x` is not strictly increasing, or a coordinate is beyond ±1,000,000.
+    /// Returns an error if `points` is empty, `x` is not strictly increasing, or a coordinate is
+    /// beyond ±1,000,000.
     pub fn new(points: Vec<(i64, i64)>) -> Result<Self, Invalid> {
         if points.is_empty() {
             return Err(Invalid::new("points", "expected at least one point, not 0"));
@@ -52,11 +58,13 @@ impl BrokenLinear {
         }
     }
 
-    /// Creates the curve for `RequestedToCapacityRatio` from percentages (0 to 100) and scores (0 to 10). The scores are multiplied by 10.
+    /// Creates the curve for `RequestedToCapacityRatio` from percentages (0 to 100) and scores (0
+    /// to 10). The scores are multiplied by 10.
     ///
     /// # Errors
     ///
-    /// Returns an error if `points` is empty, the percentages are not strictly increasing, or a number is out of range.
+    /// Returns an error if `points` is empty, the percentages are not strictly increasing, or a
+    /// number is out of range.
     pub fn shape(points: &[(i64, i64)]) -> Result<Self, Invalid> {
         let is_out_of_range = |(percent, score): &(i64, i64)| {
             !(0..=100).contains(percent) || !(0..=10).contains(score)
@@ -70,7 +78,8 @@ impl BrokenLinear {
         )
     }
 
-    /// Returns the value of the curve at `x`. Interpolated values are truncated towards the previous point's value.
+    /// Returns the value of the curve at `x`. Interpolated values are truncated towards the
+    /// previous point's value.
     pub fn at(&self, x: i64) -> i64 {
         let after = self.points.iter().position(|point| x <= point.0);
         match after {
@@ -98,7 +107,8 @@ struct ScoredResource {
 #[derive(Clone, Debug)]
 struct ScoredResources {
     all: Vec<ScoredResource>,
-    /// The entries for CPU and memory, in that order, if there are no others. This is the common case.
+    /// The entries for CPU and memory, in that order, if there are no others. This is the common
+    /// case.
     cpu_and_memory: Option<[ScoredResource; 2]>,
 }
 
@@ -177,7 +187,8 @@ impl<'a> FitScorer<'a> {
         }
     }
 
-    /// Returns the weighted mean of `score(allocatable, total_requested)` over the resources. Integer division truncates twice: in each resource's score, and in the mean.
+    /// Returns the weighted mean of `score(allocatable, total_requested)` over the resources.
+    /// Integer division truncates twice: in each resource's score, and in the mean.
     #[inline]
     fn mean(
         &self,
@@ -204,7 +215,8 @@ impl<'a> FitScorer<'a> {
         }
     }
 
-    /// Returns the weighted mean of the scores that `shape` gives the resources, rounded half up. Resources that score 0 are left out.
+    /// Returns the weighted mean of the scores that `shape` gives the resources, rounded half up.
+    /// Resources that score 0 are left out.
     fn ratio(
         &self,
         cluster: &Cluster,
@@ -233,7 +245,8 @@ fn percentage(allocatable: i64, total_requested: i64) -> i64 {
     percent(total_requested.min(allocatable), allocatable)
 }
 
-/// Returns `amount` as a percentage of `total`. Both must be from 0 to 2⁵³, which allows the faster unsigned division.
+/// Returns `amount` as a percentage of `total`. Both must be from 0 to 2⁵³, which allows the faster
+/// unsigned division.
 #[inline]
 fn percent(amount: i64, total: i64) -> i64 {
     (amount as u64 * SCORE_MAX as u64 / total as u64) as i64
@@ -246,7 +259,8 @@ pub(super) struct BalanceScorer {
 }
 
 impl BalanceScorer {
-    /// Creates the scorer, or returns `None` if the pod requests none of `resources`, since such pods would all go to one node.
+    /// Creates the scorer, or returns `None` if the pod requests none of `resources`, since such
+    /// pods would all go to one node.
     pub(super) fn new(
         cluster: &Cluster,
         template: &Template,
@@ -268,7 +282,8 @@ impl BalanceScorer {
             .then(|| Self { resources: ScoredResources::new(scored_resources) })
     }
 
-    /// Returns 100 minus the standard deviation, in percent, of the requested fractions of the resources with the pod added.
+    /// Returns 100 minus the standard deviation, in percent, of the requested fractions of the
+    /// resources with the pod added.
     #[inline]
     pub(super) fn score(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity) -> i64 {
         let mut count = 0_u32;
@@ -289,7 +304,8 @@ impl BalanceScorer {
         score_of(deviation)
     }
 
-    /// Returns the population standard deviation of the requested fractions of `count` resources, where `count` exceeds 2.
+    /// Returns the population standard deviation of the requested fractions of `count` resources,
+    /// where `count` exceeds 2.
     fn deviation(
         &self,
         cluster: &Cluster,
@@ -311,19 +327,22 @@ impl BalanceScorer {
     }
 }
 
-/// Returns the requested fraction of a resource with the pod added, capped at 1, or `None` if the node lacks the resource.
+/// Returns the requested fraction of a resource with the pod added, capped at 1, or `None` if the
+/// node lacks the resource.
 #[inline]
 fn fraction(scored: &ScoredResource, usage: &ResourceUsage) -> Option<f64> {
     let total_requested = (usage.requested + scored.requested) as f64;
     (usage.allocatable != 0).then(|| (total_requested / usage.allocatable as f64).min(1.0))
 }
 
-/// A fast path for the fit and balance scores in the common configuration: `LeastAllocated`, with only CPU and memory, equally weighted.
+/// A fast path for the fit and balance scores in the common configuration: `LeastAllocated`, with
+/// only CPU and memory, equally weighted.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FastScores {
     /// The pod's requests, indexed by `CPU` and `MEMORY`.
     requested: [i64; 2],
-    /// The pod's requests with defaults for containers that specify none, indexed by `CPU` and `MEMORY`.
+    /// The pod's requests with defaults for containers that specify none, indexed by `CPU` and
+    /// `MEMORY`.
     nonzero_requested: [i64; 2],
     /// Weight of the `NodeResourcesFit` plugin.
     fit_weight: i64,
@@ -332,7 +351,8 @@ pub(super) struct FastScores {
 }
 
 impl FastScores {
-    /// Creates the fast path from two scorers and their weights, or returns `None` if it does not support their configuration.
+    /// Creates the fast path from two scorers and their weights, or returns `None` if it does not
+    /// support their configuration.
     pub(super) fn new(
         (fit_weight, fit): (i64, &FitScorer),
         (balance_weight, balance): (i64, &BalanceScorer),
@@ -350,7 +370,8 @@ impl FastScores {
         })
     }
 
-    /// Returns the weighted sum of the fit and balance scores, or `None` if the node has no CPU or no memory.
+    /// Returns the weighted sum of the fit and balance scores, or `None` if the node has no CPU or
+    /// no memory.
     #[inline]
     pub(super) fn score(&self, capacity: &NodeCapacity) -> Option<i64> {
         if capacity.cpu.allocatable == 0 || capacity.memory.allocatable == 0 {
@@ -384,7 +405,8 @@ fn score_of(deviation: f64) -> i64 {
     ((1.0 - deviation) * SCORE_MAX as f64) as i64
 }
 
-/// Returns the ID of resource `name`, or `None` if the cluster does not know it, or if it is an extended resource that the pod does not request.
+/// Returns the ID of resource `name`, or `None` if the cluster does not know it, or if it is an
+/// extended resource that the pod does not request.
 fn scored_resource(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
     (resource <= EPHEMERAL_STORAGE || template.demand.other_request(resource) > 0)

@@ -39,7 +39,8 @@ impl<'a> Attempt<'a> {
             && self.passes_pod_filters(node)
     }
 
-    /// Returns whether `node` passes the filters that depend on other pods: topology spread and inter-pod affinity.
+    /// Returns whether `node` passes the filters that depend on other pods: topology spread and
+    /// inter-pod affinity.
     #[inline]
     pub(super) fn passes_pod_filters(&self, node: NodeId) -> bool {
         self.spread.as_ref().is_none_or(|spread| spread.admits(node))
@@ -51,7 +52,8 @@ impl<'a> Attempt<'a> {
         self.spread.is_none() && self.pod_affinity.is_none() && !self.template.selects_nodes
     }
 
-    /// Calls `visit` with each feasible node, from index `start` on, until the profile's sampling has found enough. Returns the number of nodes examined.
+    /// Calls `visit` with each feasible node, from index `start` on, until the profile's sampling
+    /// has found enough. Returns the number of nodes examined.
     #[inline]
     pub(super) fn for_each_feasible(
         &self,
@@ -113,7 +115,9 @@ impl<'a> Attempt<'a> {
         rejections
     }
 
-    /// Returns a key such that nodes with equal keys have equal [`Self::rejections`]. Returns `None` if the rejections may be specific to `node`, for example by quoting its free resources.
+    /// Returns a key such that nodes with equal keys have equal [`Self::rejections`]. Returns
+    /// `None` if the rejections may be specific to `node`, for example by quoting its free
+    /// resources.
     #[inline]
     pub(super) fn rejection_key(&self, node: NodeId, taint_class: u32) -> Option<impl Ord + use<>> {
         let cluster = self.cluster;
@@ -128,7 +132,8 @@ impl<'a> Attempt<'a> {
         })
     }
 
-    /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other pods.
+    /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other
+    /// pods.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
         if let Some(spread) = &mut self.spread {
             spread.update(self.cluster, bound, sign);
@@ -180,7 +185,9 @@ pub(super) struct Scorer<'a> {
 }
 
 impl Scorer<'_> {
-    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`. A score that a plugin gives all nodes alike is added to the return value instead. `column` is a scratch buffer for one plugin's scores.
+    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`.
+    /// A score that a plugin gives all nodes alike is added to the return value instead. `column`
+    /// is a scratch buffer for one plugin's scores.
     pub(super) fn add_relative_scores(
         &self,
         nodes: &[NodeId],
@@ -209,7 +216,8 @@ impl Scorer<'_> {
         score_of_every_node
     }
 
-    /// Returns whether a plugin that is not node-local could score some feasible nodes differently from others.
+    /// Returns whether a plugin that is not node-local could score some feasible nodes differently
+    /// from others.
     pub(super) fn has_relative_scores(&self) -> bool {
         self.cluster.has_soft_taints()
             || self.prefers_nodes()
@@ -227,7 +235,8 @@ impl Scorer<'_> {
         scores
     }
 
-    /// Returns the score that `plugin` gives each of `nodes` in order, or `None` if the plugin is skipped.
+    /// Returns the score that `plugin` gives each of `nodes` in order, or `None` if the plugin is
+    /// skipped.
     pub(super) fn plugin_scores(
         &self,
         plugin: Plugin,

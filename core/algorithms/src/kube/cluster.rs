@@ -1,6 +1,8 @@
 //! Cluster state: nodes, pod templates, and the pods that are bound to nodes.
 //!
-//! The per-node data that every decision scans is kept in separate arrays: a status, which shows whether the full `Node` must be checked, and the CPU and memory usage. Node and template IDs are never reused. A pod's ID is reused after the pod is removed.
+//! The per-node data that every decision scans is kept in separate arrays: a status, which shows
+//! whether the full `Node` must be checked, and the CPU and memory usage. Node and template IDs are
+//! never reused. A pod's ID is reused after the pod is removed.
 
 mod rows;
 mod label_index;
@@ -25,7 +27,8 @@ use switchyard_base::order::Gather as _;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct NodeId(pub u32);
 
-/// The ID of a pod template. Templates are numbered in the order in which they were added to the cluster.
+/// The ID of a pod template. Templates are numbered in the order in which they were added to the
+/// cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TemplateId(pub u32);
@@ -49,7 +52,8 @@ pub struct Bound {
     pub node: NodeId,
     /// The pod's start time, in any unit that all pods share.
     pub start: i64,
-    /// Whether the pod is terminating. Such a pod still holds its resources, but topology spread does not count it.
+    /// Whether the pod is terminating. Such a pod still holds its resources, but topology spread
+    /// does not count it.
     pub terminating: bool,
 }
 
@@ -80,7 +84,8 @@ pub struct Cluster {
     templates: Vec<Arc<Template>>,
     by_template: BTreeMap<Arc<PodTemplate>, TemplateId>,
     by_label: Arc<LabelIndex>,
-    /// The domains of each topology that a template names, computed on demand and kept until labels of nodes change.
+    /// The domains of each topology that a template names, computed on demand and kept until labels
+    /// of nodes change.
     topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
     /// Cache for `taint_classes()`, computed on demand and reset when a node changes.
     taint_classes: Arc<OnceLock<Vec<u32>>>,
@@ -205,7 +210,8 @@ impl Cluster {
     ///
     /// # Errors
     ///
-    /// Returns an error if the node does not exist, another node has the new name, or a quantity is negative or exceeds 2⁵³.
+    /// Returns an error if the node does not exist, another node has the new name, or a quantity is
+    /// negative or exceeds 2⁵³.
     pub(super) fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), Invalid> {
         node.check()?;
         if self.node(id).is_none() {
@@ -218,7 +224,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Replaces node `id` and updates the indexes. `None` removes the node, which must have no pods.
+    /// Replaces node `id` and updates the indexes. `None` removes the node, which must have no
+    /// pods.
     pub(super) fn set_node(&mut self, id: NodeId, node: Option<Node>) {
         let index = id.index();
         if self.node(id).map(|old| &old.labels) != node.as_ref().map(|new| &new.labels) {

@@ -1,6 +1,9 @@
 //! Resource requests of a pod, resource by resource.
 //!
-//! Containers run concurrently, so their requests are summed. Init containers run one at a time beforehand, so the largest counts if it exceeds that sum. The overhead is added on top. For the allocation scores only, a container without a CPU or memory request counts as 100 millicores or 200 MiB, so that nodes full of such pods do not appear empty. An explicit 0 stays 0.
+//! Containers run concurrently, so their requests are summed. Init containers run one at a time
+//! beforehand, so the largest counts if it exceeds that sum. The overhead is added on top. For the
+//! allocation scores only, a container without a CPU or memory request counts as 100 millicores or
+//! 200 MiB, so that nodes full of such pods do not appear empty. An explicit 0 stays 0.
 
 use super::Invalid;
 use super::node::Quantities;
@@ -12,7 +15,8 @@ pub(super) type ResourceId = usize;
 
 pub(super) const CPU: ResourceId = 0;
 pub(super) const MEMORY: ResourceId = 1;
-/// The first resource that is not stored in `NodeCapacity`. The scores skip resources with higher IDs unless the pod requests them.
+/// The first resource that is not stored in `NodeCapacity`. The scores skip resources with higher
+/// IDs unless the pod requests them.
 pub(super) const EPHEMERAL_STORAGE: ResourceId = 2;
 
 /// The names of the resources that every cluster knows.
@@ -126,7 +130,8 @@ mod tests {
         };
         let demand = demand(&pod);
         assert_eq!(demand.requested, [305, 50]);
-        // The second container has no memory request, and the second init container has no CPU request.
+        // The second container has no memory request, and the second init container has no CPU
+        // request.
         assert_eq!(demand.nonzero_requested, [305, 30 + (200 << 20)]);
         assert_eq!(demand.other_requests, [(EPHEMERAL_STORAGE + 1, 1)]);
     }

@@ -1,6 +1,8 @@
 //! Filling a cluster with pods of one template.
 //!
-//! Each pod changes the free resources of one node, and the count of one domain per topology. The filters and node-local scores are therefore computed once and updated incrementally, whereas separate decisions would recompute them for every pod.
+//! Each pod changes the free resources of one node, and the count of one domain per topology. The
+//! filters and node-local scores are therefore computed once and updated incrementally, whereas
+//! separate decisions would recompute them for every pod.
 
 use super::attempt::{Attempt, Scorer, is_eligible};
 use super::cluster::{NodeId, TemplateId};
@@ -8,7 +10,9 @@ use super::node_local::NodeLocalPlugins;
 use super::scheduler::Scheduler;
 
 impl Scheduler {
-    /// Binds up to `max_pods` pods of template `id`, and stops at the first that fits nowhere. Each goes where [`Self::schedule`] would put it with no sampling and with ties going to the first node. The decisions are not recorded in the history.
+    /// Binds up to `max_pods` pods of template `id`, and stops at the first that fits nowhere. Each
+    /// goes where [`Self::schedule`] would put it with no sampling and with ties going to the first
+    /// node. The decisions are not recorded in the history.
     #[doc(hidden)]
     pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
         // The filters borrow a copy of the cluster, because binding pods mutates the original.

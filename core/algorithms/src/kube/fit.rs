@@ -1,12 +1,16 @@
-//! The filter `NodeResourcesFit`: the node needs a free pod slot and enough of every resource that the pod requests.
+//! The filter `NodeResourcesFit`: the node needs a free pod slot and enough of every resource that
+//! the pod requests.
 //!
-//! A resource that the pod does not request never rejects it, even if the node is overcommitted on that resource. Preemption cannot help when a request exceeds the node's total allocatable amount.
+//! A resource that the pod does not request never rejects it, even if the node is overcommitted on
+//! that resource. Preemption cannot help when a request exceeds the node's total allocatable
+//! amount.
 
 use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage};
 use super::demand::{CPU, Demand, MEMORY, ResourceId};
 use super::funnel::Reason;
 
-/// Returns whether `demand` fits on a node with `capacity`. `usage_of` returns the node's usage of any other resource.
+/// Returns whether `demand` fits on a node with `capacity`. `usage_of` returns the node's usage of
+/// any other resource.
 #[inline]
 pub(super) fn fits<'a>(
     demand: &Demand,
@@ -20,7 +24,8 @@ pub(super) fn fits<'a>(
         && !demand.other_requests.iter().any(|(id, requested)| lacks(*requested, usage_of(*id)))
 }
 
-/// Returns a rejection reason for each resource, including pod slots, of which `node` has too little for `demand`.
+/// Returns a rejection reason for each resource, including pod slots, of which `node` has too
+/// little for `demand`.
 pub(super) fn shortages(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec<Reason> {
     let capacity = cluster.capacity_of(node);
     let mut reasons = Vec::new();

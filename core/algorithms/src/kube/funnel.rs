@@ -1,4 +1,6 @@
-//! The explanation of a scheduling decision, as plain data. For each node it holds either the rejection reasons, with the numbers that were compared, or each plugin's score. It also names the winner and the tie-breaking rule.
+//! The explanation of a scheduling decision, as plain data. For each node it holds either the
+//! rejection reasons, with the numbers that were compared, or each plugin's score. It also names
+//! the winner and the tie-breaking rule.
 
 use super::cluster::{NodeId, TemplateId};
 use super::profile::{Filter, Plugin, Tie};
@@ -206,7 +208,8 @@ pub struct PluginScore {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "FunnelOutcome"))]
 pub enum Outcome {
-    /// The node was rejected for these reasons, in filter order. The first filter determines the status.
+    /// The node was rejected for these reasons, in filter order. The first filter determines the
+    /// status.
     Rejected(Vec<Rejection>),
     /// The node passed the filters and was scored.
     Scored {
@@ -240,7 +243,8 @@ impl NodeVerdict {
         }
     }
 
-    /// Returns the status from the first filter that rejected the node, or [`Status::Fits`] if none did.
+    /// Returns the status from the first filter that rejected the node, or [`Status::Fits`] if none
+    /// did.
     pub fn status(&self) -> Status {
         match &self.outcome {
             Outcome::Rejected(rejections) => status(rejections),
@@ -249,7 +253,8 @@ impl NodeVerdict {
     }
 }
 
-/// Returns the most severe status from the first filter in `rejections`, or `Status::Fits` if the list is empty.
+/// Returns the most severe status from the first filter in `rejections`, or `Status::Fits` if the
+/// list is empty.
 pub(super) fn status(rejections: &[Rejection]) -> Status {
     let first = rejections.first().map(|first| first.filter);
     let from_first_filter = rejections.iter().filter(|rejection| Some(rejection.filter) == first);
@@ -275,7 +280,9 @@ pub struct Funnel {
 }
 
 impl Funnel {
-    /// Returns a one-line reason why the pod is pending, in the style of Kubernetes: `0/3 nodes are available: 2 NodeResourcesFit, 1 TaintToleration`. Returns `None` if the pod was placed.
+    /// Returns a one-line reason why the pod is pending, in the style of Kubernetes:
+    /// `0/3 nodes are available: 2 NodeResourcesFit, 1 TaintToleration`. Returns `None` if the pod
+    /// was placed.
     pub fn pending(&self) -> Option<String> {
         if self.winner.is_some() {
             return None;

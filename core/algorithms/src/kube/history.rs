@@ -1,4 +1,6 @@
-//! Decision history: recent decisions and an undo log of the cluster changes since. Explanations are computed from these on demand, so a decision that is never explained only stores a few numbers.
+//! Decision history: recent decisions and an undo log of the cluster changes since. Explanations
+//! are computed from these on demand, so a decision that is never explained only stores a few
+//! numbers.
 
 use super::cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
 use super::label::Labels;
@@ -6,7 +8,8 @@ use super::node::Node;
 use super::scheduler::Decision;
 use std::collections::VecDeque;
 
-/// Capacity of the undo log, per retained decision. If the log overflows, decisions older than its first entry can no longer be explained.
+/// Capacity of the undo log, per retained decision. If the log overflows, decisions older than its
+/// first entry can no longer be explained.
 const CHANGES_MAX: usize = 16;
 
 /// A change to the cluster, with the data needed to undo it.

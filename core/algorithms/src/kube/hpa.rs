@@ -1,8 +1,15 @@
 //! The horizontal pod autoscaler: how many pods there should be.
 //!
-//! The replica count is multiplied by the ratio of the measured value to the target, unless that ratio is within the tolerance around 1. Pods without a measurement are assigned values that dampen the change. A pod with missing metrics counts as using its full request when scaling down, and nothing when scaling up. An unready pod counts as using nothing when scaling up. If these assumptions reverse the direction, the count stays the same. As in upstream Kubernetes, the calculation uses doubles and rounds up.
+//! The replica count is multiplied by the ratio of the measured value to the target, unless that
+//! ratio is within the tolerance around 1. Pods without a measurement are assigned values that
+//! dampen the change. A pod with missing metrics counts as using its full request when scaling
+//! down, and nothing when scaling up. An unready pod counts as using nothing when scaling up. If
+//! these assumptions reverse the direction, the count stays the same. As in upstream Kubernetes,
+//! the calculation uses doubles and rounds up.
 //!
-//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds, scales no faster than its policies allow, and does not scale below a recommendation from the stabilisation window.
+//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds,
+//! scales no faster than its policies allow, and does not scale below a recommendation from the
+//! stabilisation window.
 
 mod behavior;
 
@@ -12,7 +19,9 @@ use super::Invalid;
 use switchyard_base::clock::Time;
 
 impl Autoscaler {
-    /// Creates an autoscaler that has `replicas` pods at time 0, with replica bounds and scale-up and scale-down behaviours. `replicas` counts as a recommendation, so there is no scale-down within the first stabilisation window.
+    /// Creates an autoscaler that has `replicas` pods at time 0, with replica bounds and scale-up
+    /// and scale-down behaviours. `replicas` counts as a recommendation, so there is no scale-down
+    /// within the first stabilisation window.
     pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
         let mut autoscaler = Self::new(replicas, replicas);
         autoscaler.up = up;
@@ -65,11 +74,13 @@ impl Tolerance {
     }
 }
 
-/// Returns the recommended replica count for a utilisation target, which is usage as a percentage of requests. `current` is the currently desired replica count.
+/// Returns the recommended replica count for a utilisation target, which is usage as a percentage
+/// of requests. `current` is the currently desired replica count.
 ///
 /// # Errors
 ///
-/// Returns an error if `pods` is empty, no ready pod has metrics, or the pods with metrics request nothing.
+/// Returns an error if `pods` is empty, no ready pod has metrics, or the pods with metrics request
+/// nothing.
 pub fn by_utilization(
     current: u32,
     target_percent: u32,
@@ -112,7 +123,8 @@ pub fn by_pod_value(
     recommend_by_usage(current, &pods, |_| i128::from(target), ratio, tolerance)
 }
 
-/// Returns the recommended replica count for a target value of an object metric or external metric. `ready` is the number of ready pods.
+/// Returns the recommended replica count for a target value of an object metric or external metric.
+/// `ready` is the number of ready pods.
 pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / target as f64;
     match current {
@@ -122,7 +134,8 @@ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: To
     }
 }
 
-/// Returns the recommended replica count when `target` applies to `value` divided by the number of pods.
+/// Returns the recommended replica count when `target` applies to `value` divided by the number of
+/// pods.
 pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / (target as f64 * f64::from(current));
     // With no pods, the ratio is infinite or NaN.
@@ -133,7 +146,9 @@ pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolera
     }
 }
 
-/// Implements `by_utilization` and `by_pod_value`. `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio from `(request, usage)` pairs.
+/// Implements `by_utilization` and `by_pod_value`. `fallback_usage` maps a request to the usage
+/// assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio
+/// from `(request, usage)` pairs.
 fn recommend_by_usage(
     current: u32,
     pods: &[Measured],
@@ -212,11 +227,13 @@ mod tests {
             (10, 100, &[used(1_110); 10], 12),
             (10, 100, &[used(900); 10], 10),
             (10, 100, &[used(890); 10], 9),
-            // Unready pods count as using nothing when scaling up, and are left out when scaling down.
+            // Unready pods count as using nothing when scaling up, and are left out when scaling
+            // down.
             (3, 30, &[Unready, used(500), used(700)], 4),
             (3, 30, &[used(400), Unready, Unready], 3),
             (5, 50, &[used(100), used(300), used(500), Unready, Unready], 2),
-            // Pods with missing metrics count as using their full request when scaling down, and nothing when scaling up.
+            // Pods with missing metrics count as using their full request when scaling down, and
+            // nothing when scaling up.
             (4, 100, &[used(400), used(95), Ready(None), Ready(None)], 3),
             (2, 100, &[used(1_900), Ready(None)], 2),
             (2, 100, &[used(1_000), Ready(None)], 2),

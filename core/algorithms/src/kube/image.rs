@@ -1,6 +1,8 @@
 //! The score `ImageLocality`: nodes that already have a pod's images.
 //!
-//! Each image contributes its size times the fraction of nodes that have it, so that the first node with a new image does not attract every pod. The sum is scaled linearly from 23 MiB (score 0) to 1,000 MiB per container (score 100).
+//! Each image contributes its size times the fraction of nodes that have it, so that the first node
+//! with a new image does not attract every pod. The sum is scaled linearly from 23 MiB (score 0) to
+//! 1,000 MiB per container (score 100).
 
 use super::SCORE_MAX;
 use super::cluster::{Cluster, NodeId, Template};
@@ -17,7 +19,8 @@ pub fn with_tag(image: &str) -> String {
 
 /// The score of `ImageLocality` for one pod.
 pub(super) struct ImageScorer<'a> {
-    /// One list for each of the pod's images that some node has: those nodes, with the image's size on each.
+    /// One list for each of the pod's images that some node has: those nodes, with the image's size
+    /// on each.
     nodes_by_image: Vec<&'a [(NodeId, i64)]>,
     node_count: usize,
     /// The byte total that scores 100.
@@ -25,13 +28,15 @@ pub(super) struct ImageScorer<'a> {
 }
 
 impl<'a> ImageScorer<'a> {
-    /// Creates the scorer, or returns `None` if the pod's images are so rare or small that every node scores 0.
+    /// Creates the scorer, or returns `None` if the pod's images are so rare or small that every
+    /// node scores 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
         let nodes_by_image: Vec<_> =
             template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
         let max = BYTES_MAX * template.images.len() as i64;
         let locality = Self { nodes_by_image, node_count: cluster.node_count(), max_bytes: max };
-        // This usually ends early: most images that score at all do so on the first node that has them.
+        // This usually ends early: most images that score at all do so on the first node that has
+        // them.
         let may_count = |nodes_by_image: &&[(NodeId, i64)]| {
             nodes_by_image.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN)
         };
@@ -46,7 +51,8 @@ impl<'a> ImageScorer<'a> {
         }
     }
 
-    /// Returns the total size of the pod's images on `node`, each weighted by the fraction of nodes that have it.
+    /// Returns the total size of the pod's images on `node`, each weighted by the fraction of nodes
+    /// that have it.
     fn bytes(&self, node: NodeId) -> i64 {
         let bytes = |nodes_by_image: &&[(NodeId, i64)]| {
             let (_, size) =

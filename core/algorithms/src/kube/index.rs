@@ -1,8 +1,14 @@
 //! An index of node scores, so that a decision need not scan every node.
 //!
-//! For a template without topology spread or inter-pod affinity, the filters and most plugins depend only on the individual node, so a node's score changes only when the node does. The index keeps the nodes of each such template in a tournament tree, and updates only the nodes that changed since the template's last decision.
+//! For a template without topology spread or inter-pod affinity, the filters and most plugins
+//! depend only on the individual node, so a node's score changes only when the node does. The index
+//! keeps the nodes of each such template in a tournament tree, and updates only the nodes that
+//! changed since the template's last decision.
 //!
-//! Two plugins depend on other nodes: `NodeAffinity` and `TaintToleration` normalise a raw score by the largest among the feasible nodes. But their raw scores only change with the node's description. Nodes with the same two raw scores therefore form a class with its own tournament tree. A class's normalised scores follow from which classes still have a feasible node.
+//! Two plugins depend on other nodes: `NodeAffinity` and `TaintToleration` normalise a raw score by
+//! the largest among the feasible nodes. But their raw scores only change with the node's
+//! description. Nodes with the same two raw scores therefore form a class with its own tournament
+//! tree. A class's normalised scores follow from which classes still have a feasible node.
 
 use super::attempt::{Scorer, is_eligible, normalized};
 use super::cluster::{Cluster, NodeId, TemplateId};
@@ -33,7 +39,8 @@ struct TemplateNodes {
     template: TemplateId,
     last_used: u64,
     classes: Vec<Class>,
-    /// Each node's class and its index within that class, or `None` if the node is not eligible for the template.
+    /// Each node's class and its index within that class, or `None` if the node is not eligible for
+    /// the template.
     positions: Vec<Option<(u32, u32)>>,
     /// Nodes whose pods changed since the scores were last updated.
     changed: Vec<NodeId>,
@@ -59,7 +66,8 @@ impl Index {
         self.entries.clear();
     }
 
-    /// Returns the decision that a full scan would make, or `None` if the index cannot handle this template or profile.
+    /// Returns the decision that a full scan would make, or `None` if the index cannot handle this
+    /// template or profile.
     pub(super) fn decide(
         &mut self,
         cluster: &Cluster,

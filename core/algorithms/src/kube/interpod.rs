@@ -1,8 +1,15 @@
-//! Inter-pod affinity and anti-affinity: which other pods a pod must or would rather share a topology domain with, or avoid.
+//! Inter-pod affinity and anti-affinity: which other pods a pod must or would rather share a
+//! topology domain with, or avoid.
 //!
-//! **Filter**: for each required affinity term, the node's domain must have a pod that matches all such terms. For each anti-affinity term, it must have no matching pod. No existing pod's anti-affinity may exclude the incoming pod from the domain. If no pod anywhere matches the affinity terms but the incoming pod does, it may be placed as the first of its group.
+//! **Filter**: for each required affinity term, the node's domain must have a pod that matches all
+//! such terms. For each anti-affinity term, it must have no matching pod. No existing pod's
+//! anti-affinity may exclude the incoming pod from the domain. If no pod anywhere matches the
+//! affinity terms but the incoming pod does, it may be placed as the first of its group.
 //!
-//! **Score**: each existing pod's domain gains or loses the weight of every preferred term that matches between that pod and the incoming pod, in either direction. It also gains `hard_pod_affinity_weight` for each required affinity term of the existing pod that the incoming pod matches. The sums are scaled so that the lowest is 0 and the highest is 100.
+//! **Score**: each existing pod's domain gains or loses the weight of every preferred term that
+//! matches between that pod and the incoming pod, in either direction. It also gains
+//! `hard_pod_affinity_weight` for each required affinity term of the existing pod that the incoming
+//! pod matches. The sums are scaled so that the lowest is 0 and the highest is 100.
 
 use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
 use super::funnel::Reason;
@@ -21,7 +28,8 @@ pub struct PodTerm {
     pub selector: Option<Selector>,
     /// The node label whose values define the topology domains.
     pub topology_key: String,
-    /// Namespaces of the target pods. If this is empty and there is no `namespace_selector`, the namespace of the pod that has the term is used.
+    /// Namespaces of the target pods. If this is empty and there is no `namespace_selector`, the
+    /// namespace of the pod that has the term is used.
     pub namespaces: Vec<String>,
     /// Selector for further namespaces, by their labels.
     pub namespace_selector: Option<Selector>,
@@ -76,7 +84,8 @@ impl<'a> DomainCounts<'a> {
         Self { by_topology: Vec::new() }
     }
 
-    /// Adds `amount` to the counter of the node's domain in topology `key`. Returns `false` if the node is in no domain.
+    /// Adds `amount` to the counter of the node's domain in topology `key`. Returns `false` if the
+    /// node is in no domain.
     fn add(&mut self, cluster: &'a Cluster, key: &'a str, node: NodeId, amount: i64) -> bool {
         let index =
             self.by_topology.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(
@@ -90,7 +99,8 @@ impl<'a> DomainCounts<'a> {
         domains.domain_of(node).map(|domain| counts[domain] += amount).is_some()
     }
 
-    /// Returns the counter and name of the node's domain in topology `key`, or `(0, "")` if there is none.
+    /// Returns the counter and name of the node's domain in topology `key`, or `(0, "")` if there
+    /// is none.
     fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
         let found = self.by_topology.iter().find(|(domains, _)| domains.key == key);
         let entry = found.and_then(|(domains, counts)| {
@@ -112,9 +122,11 @@ impl<'a> DomainCounts<'a> {
 struct PairAffinity<'a> {
     /// Whether the template's pods match all affinity terms of the incoming pod.
     meets_affinity: bool,
-    /// The topology key of each anti-affinity term of the incoming pod that matches the template's pods.
+    /// The topology key of each anti-affinity term of the incoming pod that matches the template's
+    /// pods.
     refused_by: Vec<&'a str>,
-    /// The topology key of each anti-affinity term of the template's pods that matches the incoming pod.
+    /// The topology key of each anti-affinity term of the template's pods that matches the incoming
+    /// pod.
     refuses: Vec<&'a str>,
 }
 
@@ -136,7 +148,8 @@ pub(super) struct PodFilter<'a> {
 }
 
 impl<'a> PodFilter<'a> {
-    /// Creates the filter, or returns `None` if no required affinity or anti-affinity applies to the pod.
+    /// Creates the filter, or returns `None` if no required affinity or anti-affinity applies to
+    /// the pod.
     pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
         let pod = &*template.pod;
         let has_required_terms = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
@@ -149,7 +162,8 @@ impl<'a> PodFilter<'a> {
         if !has_required_terms && with_bound_pods.is_empty() {
             return None;
         }
-        // If existing pods exclude this one in several topologies, the rejection names the topology of the pod with the lowest ID.
+        // If existing pods exclude this one in several topologies, the rejection names the topology
+        // of the pod with the lowest ID.
         order::sort_by_key(&mut with_bound_pods, |(first, _)| (0, first.0));
         let affinity_matches = DomainCounts::new();
         let refused = DomainCounts::new();
@@ -169,7 +183,8 @@ impl<'a> PodFilter<'a> {
         Some(filter)
     }
 
-    /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
+    /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1)
+    /// its node.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
         let Ok(index) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else {
             return;
@@ -190,7 +205,8 @@ impl<'a> PodFilter<'a> {
         }
     }
 
-    /// Returns whether `node` passes the filter. This is cheaper than [`Self::rejection`], which builds strings.
+    /// Returns whether `node` passes the filter. This is cheaper than [`Self::rejection`], which
+    /// builds strings.
     #[inline]
     pub(super) fn admits(&self, node: NodeId) -> bool {
         let is_met = || {
@@ -242,7 +258,8 @@ impl<'a> PodFilter<'a> {
 }
 
 impl<'a> PairAffinity<'a> {
-    /// Computes the relation between `pod` and `other`, or returns `None` if no required term links them.
+    /// Computes the relation between `pod` and `other`, or returns `None` if no required term links
+    /// them.
     fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Option<Self> {
         let refused_by = pod.anti_affinity.iter().filter(|term| term.covers(cluster, pod, other));
         let refuses = other.anti_affinity.iter().filter(|term| term.covers(cluster, other, pod));
@@ -260,7 +277,8 @@ fn meets_all_terms(cluster: &Cluster, pod: &PodTemplate, other: &PodTemplate) ->
     pod.affinity.iter().all(|term| term.covers(cluster, pod, other))
 }
 
-/// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if no term applies anywhere.
+/// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if no
+/// term applies anywhere.
 pub(super) fn raw_scores(
     cluster: &Cluster,
     template: &Template,
@@ -284,7 +302,8 @@ pub(super) fn raw_scores(
     has_scores
 }
 
-/// Returns the topology keys and weights that each pod of `other` adds to its domains when nodes are scored for `pod`.
+/// Returns the topology keys and weights that each pod of `other` adds to its domains when nodes
+/// are scored for `pod`.
 fn preferences<'a>(
     cluster: &Cluster,
     profile: &Profile,
@@ -321,7 +340,8 @@ pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Prof
     pod.has_terms() || cluster.related_templates(pod).into_iter().any(interacts)
 }
 
-/// Scales `scores` so that the lowest is 0 and the highest is 100. If all are equal, all become 0. Uses doubles as Kubernetes does, so 29 out of 100 truncates to 28.
+/// Scales `scores` so that the lowest is 0 and the highest is 100. If all are equal, all become 0.
+/// Uses doubles as Kubernetes does, so 29 out of 100 truncates to 28.
 pub(super) fn normalize(scores: &mut [i64]) {
     let min = scores.iter().min().copied().unwrap_or(0);
     let max = scores.iter().max().copied().unwrap_or(0);

@@ -1,6 +1,7 @@
 //! Labels, and selectors over them.
 //!
-//! A selector is a list of requirements that must all hold. Where Kubernetes makes a selector optional, an absent selector matches nothing and an empty one matches everything.
+//! A selector is a list of requirements that must all hold. Where Kubernetes makes a selector
+//! optional, an absent selector matches nothing and an empty one matches everything.
 
 use super::Invalid;
 use std::collections::BTreeMap;
@@ -58,7 +59,8 @@ enum Test {
 }
 
 impl Requirement {
-    /// Creates a requirement. `In` and `NotIn` need at least one value, `Exists` and `DoesNotExist` none, and `Gt` and `Lt` one integer.
+    /// Creates a requirement. `In` and `NotIn` need at least one value, `Exists` and `DoesNotExist`
+    /// none, and `Gt` and `Lt` one integer.
     ///
     /// # Errors
     ///

@@ -29,7 +29,8 @@ pub struct Node {
 }
 
 impl Node {
-    /// Returns whether the node's name, labels and taints allow `pod`, regardless of free resources. Daemon sets choose their nodes with this check.
+    /// Returns whether the node's name, labels and taints allow `pod`, regardless of free
+    /// resources. Daemon sets choose their nodes with this check.
     pub fn suits(&self, pod: &PodTemplate) -> bool {
         affinity::admits(pod, self) && taint::untolerated(pod, self).is_none()
     }

@@ -57,7 +57,8 @@ impl<'a> NodeLocalPlugins<'a> {
         sum
     }
 
-    /// Returns the weighted sum of the node-local scores, or `None` if `node` lacks the resources for the pod.
+    /// Returns the weighted sum of the node-local scores, or `None` if `node` lacks the resources
+    /// for the pod.
     pub(super) fn score_if_fits(&self, node: NodeId) -> Option<i32> {
         let capacity = self.cluster.capacity_of(node);
         let usage = |resource| self.cluster.usage(resource, node);
@@ -66,7 +67,9 @@ impl<'a> NodeLocalPlugins<'a> {
 
     /// Offers every feasible node and its score to `top_nodes`.
     ///
-    /// Most pods request only CPU and memory and have no other constraints, and most nodes have both and are neither tainted nor cordoned. That case takes a fast path with only a few comparisons and the score arithmetic.
+    /// Most pods request only CPU and memory and have no other constraints, and most nodes have
+    /// both and are neither tainted nor cordoned. That case takes a fast path with only a few
+    /// comparisons and the score arithmetic.
     pub(super) fn offer_all(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
         let cluster = self.cluster;
         let demand = &self.template.demand;

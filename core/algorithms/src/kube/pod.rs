@@ -13,7 +13,8 @@ use super::{Invalid, demand};
 pub struct Container {
     /// The image name, with or without a tag.
     pub image: String,
-    /// The resources reserved for the container. If a resource has a limit and no request, the limit is used as the request.
+    /// The resources reserved for the container. If a resource has a limit and no request, the
+    /// limit is used as the request.
     pub requests: Quantities,
     /// The maximum amounts that the container may use.
     pub limits: Quantities,
@@ -73,7 +74,8 @@ pub struct PodTemplate {
 }
 
 impl PodTemplate {
-    /// Returns whether the pod has any inter-pod affinity or anti-affinity term. Such terms can also affect pods that are scheduled later.
+    /// Returns whether the pod has any inter-pod affinity or anti-affinity term. Such terms can
+    /// also affect pods that are scheduled later.
     pub(super) fn has_terms(&self) -> bool {
         !(self.affinity.is_empty()
             && self.anti_affinity.is_empty()

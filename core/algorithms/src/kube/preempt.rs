@@ -1,6 +1,10 @@
 //! Preemption: the choice of victims when a pod fits on no node.
 //!
-//! On each node where preemption might help, all pods of lower priority are removed and then added back one by one, as long as the incoming pod still fits. Pods whose eviction would violate a disruption budget are added back first, and each group goes from the most important pod down. The pods that cannot be added back are the victims. The best node is chosen by these criteria, in order:
+//! On each node where preemption might help, all pods of lower priority are removed and then added
+//! back one by one, as long as the incoming pod still fits. Pods whose eviction would violate a
+//! disruption budget are added back first, and each group goes from the most important pod down.
+//! The pods that cannot be added back are the victims. The best node is chosen by these criteria,
+//! in order:
 //!
 //! 1. the fewest budget violations,
 //! 2. the lowest maximum victim priority,
@@ -9,7 +13,8 @@
 //! 5. the latest start time of the oldest victim with the maximum priority,
 //! 6. the lowest node ID.
 //!
-//! All nodes are tried. Kubernetes tries a tenth of them, but at least 100, starting at a random node.
+//! All nodes are tried. Kubernetes tries a tenth of them, but at least 100, starting at a random
+//! node.
 
 use super::attempt::Attempt;
 use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, PodId, ResourceUsage, TemplateId};
@@ -20,7 +25,8 @@ use super::label::Selector;
 use super::scheduler::Scheduler;
 use switchyard_base::order;
 
-/// A limit on how many matching pods may be evicted: the parts of a `PodDisruptionBudget` that preemption uses.
+/// A limit on how many matching pods may be evicted: the parts of a `PodDisruptionBudget` that
+/// preemption uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Budget {
     /// The namespace of the pods.
@@ -43,7 +49,8 @@ pub struct Preemption {
 }
 
 impl Scheduler {
-    /// Returns the node and victims with which a pod of `template` could be placed. Returns `None` if preemption helps on no node, or if it is needed and the template never preempts.
+    /// Returns the node and victims with which a pod of `template` could be placed. Returns `None`
+    /// if preemption helps on no node, or if it is needed and the template never preempts.
     pub fn preempt(&self, template: TemplateId, budgets: &[Budget]) -> Option<Preemption> {
         let cluster = self.cluster();
         let attempt = Attempt::new(cluster, template);
@@ -80,7 +87,8 @@ fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64
     (candidate.violations, highest, sum, candidate.victims.len(), !earliest)
 }
 
-/// Returns the victims on `node`, or `None` if the pod does not fit even after all pods of lower priority are removed.
+/// Returns the victims on `node`, or `None` if the pod does not fit even after all pods of lower
+/// priority are removed.
 fn victims(
     cluster: &Cluster,
     attempt: &Attempt,
@@ -98,7 +106,8 @@ fn victims(
         return None;
     }
     order::sort_by_key(&mut preemptible, |(_, bound)| {
-        // Flipping the sign bit preserves the order as an unsigned key, and `!` puts the highest priority first.
+        // Flipping the sign bit preserves the order as an unsigned key, and `!` puts the highest
+        // priority first.
         let importance = !(priority(bound) as u32 ^ 1 << 31);
         let start = order::unsigned_key(bound.start);
         (u64::from(importance) << 32 | start >> 32, start as u32)
@@ -130,14 +139,16 @@ fn victims(
     Some(Preemption { node, victims, violations })
 }
 
-/// The disruption budgets, with a cache of the budgets that select each template. Matching them again on every node would cost O(pods × budgets).
+/// The disruption budgets, with a cache of the budgets that select each template. Matching them
+/// again on every node would cost O(pods × budgets).
 struct BudgetMatcher<'a> {
     budgets: &'a [Budget],
     budgets_by_template: Vec<Option<Vec<usize>>>,
 }
 
 impl BudgetMatcher<'_> {
-    /// Returns, for each of `pods`, whether its eviction violates a budget if all are evicted in order, most important first.
+    /// Returns, for each of `pods`, whether its eviction violates a budget if all are evicted in
+    /// order, most important first.
     fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
         let budgets = self.budgets;
         let mut allowed: Vec<i64> = budgets.iter().map(|budget| budget.allowed).collect();
@@ -197,7 +208,8 @@ impl<'a> Trial<'a> {
         self.attempt.update(bound, sign);
     }
 
-    /// Returns whether the incoming pod fits now. Name, labels and taints are not checked again, because a node that fails on them is never a candidate for preemption.
+    /// Returns whether the incoming pod fits now. Name, labels and taints are not checked again,
+    /// because a node that fails on them is never a candidate for preemption.
     fn fits(&self) -> bool {
         let usage = |resource: ResourceId| {
             let found = self.other_usage.iter().find(|(id, _)| *id == resource);

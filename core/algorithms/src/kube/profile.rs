@@ -89,12 +89,15 @@ pub enum Sampling {
     /// All nodes.
     #[default]
     All,
-    /// Sampling as in Kubernetes: the scan stops once this percentage of the nodes, but at least 100 nodes, are feasible, and the next scan resumes there. 0 selects an adaptive percentage: 50, minus 1 for every 125 nodes, but at least 5.
+    /// Sampling as in Kubernetes: the scan stops once this percentage of the nodes, but at least
+    /// 100 nodes, are feasible, and the next scan resumes there. 0 selects an adaptive percentage:
+    /// 50, minus 1 for every 125 nodes, but at least 5.
     Percentage(u8),
 }
 
 impl Sampling {
-    /// Returns the number of feasible nodes after which a scan stops, in a cluster of `nodes` nodes.
+    /// Returns the number of feasible nodes after which a scan stops, in a cluster of `nodes`
+    /// nodes.
     pub fn enough(self, nodes: usize) -> usize {
         const NODES_MIN: usize = 100;
         const BASE_PERCENT: usize = 50;
@@ -119,7 +122,8 @@ pub enum Tie {
     /// The first of the tied nodes.
     #[default]
     First,
-    /// A uniformly random node, chosen with one draw from a seeded stream. Kubernetes gets the same distribution by reservoir sampling.
+    /// A uniformly random node, chosen with one draw from a seeded stream. Kubernetes gets the same
+    /// distribution by reservoir sampling.
     Random {
         /// The seed of the random stream.
         seed: u64,
@@ -129,7 +133,8 @@ pub enum Tie {
 /// The method for finding the best node. Both methods make the same decisions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Search {
-    /// A tournament tree of nodes if scores depend only on the individual node, and otherwise a full scan.
+    /// A tournament tree of nodes if scores depend only on the individual node, and otherwise a
+    /// full scan.
     #[default]
     Index,
     /// A scan of every node.
@@ -147,7 +152,8 @@ pub struct Profile {
     pub fit_resources: Vec<(String, i64)>,
     /// The resources that `NodeResourcesBalancedAllocation` scores.
     pub balanced_resources: Vec<String>,
-    /// The score weight, from 0 to 100, of an existing pod's required affinity term that the incoming pod matches.
+    /// The score weight, from 0 to 100, of an existing pod's required affinity term that the
+    /// incoming pod matches.
     pub hard_pod_affinity_weight: i32,
     /// Preferred node affinity that is added to every pod.
     pub added_affinity: Vec<Weighted<NodeTerm>>,

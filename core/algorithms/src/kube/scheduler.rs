@@ -151,9 +151,11 @@ impl Scheduler {
         self.history.len()
     }
 
-    /// Explains a past decision. `ago` is 0 for the latest decision and 1 for the one before. Returns `None` if the decision is no longer retained.
+    /// Explains a past decision. `ago` is 0 for the latest decision and 1 for the one before.
+    /// Returns `None` if the decision is no longer retained.
     ///
-    /// The explanation is recomputed on the cluster as it was then, which costs a copy of the cluster and a scan of every node.
+    /// The explanation is recomputed on the cluster as it was then, which costs a copy of the
+    /// cluster and a scan of every node.
     pub fn funnel(&self, ago: usize) -> Option<Funnel> {
         let (past, cluster) = self.history.recall(&self.cluster, ago)?;
         let Decision { node: winner, score } = past.decision;
@@ -168,7 +170,8 @@ impl Scheduler {
         verdicts(&self.cluster, &self.profile, template, self.start)
     }
 
-    /// Returns the scores that `plugin` gives `nodes`, whether or not they are feasible. Returns `None` if the plugin is skipped, which counts as 0 for every node.
+    /// Returns the scores that `plugin` gives `nodes`, whether or not they are feasible. Returns
+    /// `None` if the plugin is skipped, which counts as 0 for every node.
     pub fn scores(
         &self,
         template: TemplateId,
@@ -196,7 +199,9 @@ impl Scheduler {
         self.cluster.nodes().map(|(node, _)| node).filter(move |node| attempt.admits(*node))
     }
 
-    /// Returns the result of [`Self::filter`], grouping nodes that are rejected for the same reasons, such as the nodes of a zone. Groups are ordered by their first node. A node that lacks a resource is in a group by itself.
+    /// Returns the result of [`Self::filter`], grouping nodes that are rejected for the same
+    /// reasons, such as the nodes of a zone. Groups are ordered by their first node. A node that
+    /// lacks a resource is in a group by itself.
     #[doc(hidden)]
     pub fn filter_grouped(&self, template: TemplateId) -> Vec<(Vec<NodeId>, Vec<Rejection>)> {
         let attempt = Attempt::new(&self.cluster, template);
@@ -269,11 +274,13 @@ impl Scheduler {
         Ok(id)
     }
 
-    /// Replaces the description of node `id`, such as its labels, taints and capacity. The node keeps its pods.
+    /// Replaces the description of node `id`, such as its labels, taints and capacity. The node
+    /// keeps its pods.
     ///
     /// # Errors
     ///
-    /// Returns an error if the node does not exist, another node has the new name, or a quantity is negative or exceeds 2⁵³.
+    /// Returns an error if the node does not exist, another node has the new name, or a quantity is
+    /// negative or exceeds 2⁵³.
     pub fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), Invalid> {
         let old = self.cluster.node(id).cloned().map(Box::new);
         self.cluster.update_node(id, node)?;
@@ -281,7 +288,8 @@ impl Scheduler {
         Ok(())
     }
 
-    /// Removes a node and returns the pods that were on it. Returns an empty list if the node does not exist.
+    /// Removes a node and returns the pods that were on it. Returns an empty list if the node does
+    /// not exist.
     pub fn remove_node(&mut self, id: NodeId) -> Vec<Bound> {
         let Some(old) = self.cluster.node(id).cloned() else { return Vec::new() };
         let pods = self.cluster.pods_on(id).to_vec();

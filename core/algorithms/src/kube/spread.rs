@@ -1,10 +1,19 @@
-//! Topology spread constraints, which distribute matching pods evenly over domains such as zones, racks or nodes.
+//! Topology spread constraints, which distribute matching pods evenly over domains such as zones,
+//! racks or nodes.
 //!
-//! **Filter** (`DoNotSchedule`): the number of matching pods in the node's domain, including the incoming pod if it matches, may exceed that of the emptiest domain by at most `max_skew`. If there are fewer than `min_domains` domains, the emptiest counts as 0. Only nodes that have every topology label of the pod's constraints form domains, and by default only those that the pod's node affinity allows.
+//! **Filter** (`DoNotSchedule`): the number of matching pods in the node's domain, including the
+//! incoming pod if it matches, may exceed that of the emptiest domain by at most `max_skew`. If
+//! there are fewer than `min_domains` domains, the emptiest counts as 0. Only nodes that have every
+//! topology label of the pod's constraints form domains, and by default only those that the pod's
+//! node affinity allows.
 //!
-//! **Score** (`ScheduleAnyway`): the fewer pods match in the node's domains, the better. Each pod has the weight ln(domains + 2), so that many small domains count as much as a few large ones. `max_skew` - 1 is added to dampen small differences. For the hostname topology, pods are counted per node.
+//! **Score** (`ScheduleAnyway`): the fewer pods match in the node's domains, the better. Each pod
+//! has the weight ln(domains + 2), so that many small domains count as much as a few large ones.
+//! `max_skew` - 1 is added to dampen small differences. For the hostname topology, pods are counted
+//! per node.
 //!
-//! A constraint without a selector matches nothing. As in Kubernetes, a constraint with an empty selector counts no pods.
+//! A constraint without a selector matches nothing. As in Kubernetes, a constraint with an empty
+//! selector counts no pods.
 
 use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
 use super::funnel::Reason;
@@ -44,15 +53,19 @@ pub struct SpreadConstraint {
     pub when_unsatisfiable: WhenUnsatisfiable,
     /// Selector for the pods to count, within the pod's namespace. `None` matches no pod.
     pub selector: Option<Selector>,
-    /// The number of domains below which the emptiest counts as having no pods. It must be at least 1, and `None` means 1.
+    /// The number of domains below which the emptiest counts as having no pods. It must be at least
+    /// 1, and `None` means 1.
     pub min_domains: Option<u32>,
-    /// The treatment of nodes that the pod's node affinity rules out. Kubernetes defaults to `Honor`.
+    /// The treatment of nodes that the pod's node affinity rules out. Kubernetes defaults to
+    /// `Honor`.
     pub node_affinity_policy: NodePolicy,
-    /// The treatment of nodes whose taints the pod does not tolerate. Kubernetes defaults to `Ignore`.
+    /// The treatment of nodes whose taints the pod does not tolerate. Kubernetes defaults to
+    /// `Ignore`.
     pub node_taints_policy: NodePolicy,
     /// Labels on which a counted pod must have the same value as the incoming pod.
     pub match_label_keys: Vec<String>,
-    /// Whether nodes without the topology label are still scored by the other constraints, as with the default constraints of Kubernetes. This only affects scoring.
+    /// Whether nodes without the topology label are still scored by the other constraints, as with
+    /// the default constraints of Kubernetes. This only affects scoring.
     pub optional: bool,
 }
 
@@ -103,7 +116,8 @@ impl SpreadConstraint {
         self.match_label_keys.iter().filter(|key| incoming.labels.contains_key(*key))
     }
 
-    /// Returns whether the constraint counts any pods. Kubernetes counts none if the selector is empty, even after adding `match_label_keys`.
+    /// Returns whether the constraint counts any pods. Kubernetes counts none if the selector is
+    /// empty, even after adding `match_label_keys`.
     fn counts_pods(&self, incoming: &PodTemplate) -> bool {
         self.selector.as_ref().is_some_and(|selector| !selector.is_empty())
             || self.present_label_keys(incoming).next().is_some()
@@ -164,7 +178,8 @@ impl<'a> Spread<'a> {
         pods.filter(|bound| !bound.terminating).map(|bound| bound.node)
     }
 
-    /// Returns the pod count of each domain that contains one of `nodes`, and `None` for other domains. Only pods on eligible nodes count.
+    /// Returns the pod count of each domain that contains one of `nodes`, and `None` for other
+    /// domains. Only pods on eligible nodes count.
     fn tally(
         &self,
         cluster: &Cluster,
@@ -258,7 +273,8 @@ impl<'a> SpreadFilter<'a> {
         Some(Self { template, constraints: spreads.iter().map(hard).collect() })
     }
 
-    /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
+    /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1)
+    /// its node.
     pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
         let has_all =
             self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
@@ -280,7 +296,8 @@ impl<'a> SpreadFilter<'a> {
         self.constraints.iter().all(|hard| hard.admits(node))
     }
 
-    /// Returns the index of the first constraint that `node` violates, and the node's domain in that topology.
+    /// Returns the index of the first constraint that `node` violates, and the node's domain in
+    /// that topology.
     pub(super) fn first_violation(&self, node: NodeId) -> Option<(usize, Option<usize>)> {
         let index = self.constraints.iter().position(|hard| !hard.admits(node))?;
         Some((index, self.constraints[index].spread.domains.domain_of(node)))
@@ -307,7 +324,8 @@ impl<'a> SpreadFilter<'a> {
 /// The raw score of a node that lacks a topology label. It normalises to 0.
 pub(super) const NO_TOPOLOGY: i64 = -1;
 
-/// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if the pod has no `ScheduleAnyway` constraint.
+/// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if the
+/// pod has no `ScheduleAnyway` constraint.
 pub(super) fn raw_scores(
     cluster: &Cluster,
     template: &Template,
@@ -364,7 +382,8 @@ fn rounded(number: f64) -> i64 {
     truncated + i64::from(number - truncated as f64 >= 0.5)
 }
 
-/// Normalises `scores` so that the lowest raw score becomes 100, and higher ones get proportionally less.
+/// Normalises `scores` so that the lowest raw score becomes 100, and higher ones get proportionally
+/// less.
 pub(super) fn normalize(scores: &mut [i64]) {
     let valid_scores = || scores.iter().copied().filter(|score| *score != NO_TOPOLOGY);
     let min = valid_scores().min().unwrap_or(0);

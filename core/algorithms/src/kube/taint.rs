@@ -1,6 +1,9 @@
 //! Taints of nodes, and tolerations of pods.
 //!
-//! **Filter**: the pod must tolerate every `NoSchedule` and `NoExecute` taint of the node. An unschedulable node counts as having a `NoSchedule` taint. **Score**: the fewer untolerated `PreferNoSchedule` taints, the better. Only tolerations for that effect or for all effects count.
+//! **Filter**: the pod must tolerate every `NoSchedule` and `NoExecute` taint of the node. An
+//! unschedulable node counts as having a `NoSchedule` taint. **Score**: the fewer untolerated
+//! `PreferNoSchedule` taints, the better. Only tolerations for that effect or for all effects
+//! count.
 
 use super::funnel::Reason;
 use super::node::Node;
@@ -16,9 +19,11 @@ const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 pub enum Effect {
     /// Containers that do not tolerate the taint are not placed on the node.
     NoSchedule,
-    /// Containers that do not tolerate the taint are placed on the node only when no other is better.
+    /// Containers that do not tolerate the taint are placed on the node only when no other is
+    /// better.
     PreferNoSchedule,
-    /// Containers that do not tolerate the taint are not placed on the node, and those on it are evicted when the taint is added.
+    /// Containers that do not tolerate the taint are not placed on the node, and those on it are
+    /// evicted when the taint is added.
     NoExecute,
 }
 

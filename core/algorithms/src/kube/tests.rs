@@ -171,7 +171,8 @@ fn image_score_scales_with_size_and_fraction_of_nodes() {
     let mut web_pod = pod(1);
     web_pod.containers[0].image = "web:latest".into();
     let template = scheduler.template(web_pod).unwrap();
-    // Two of three nodes have the image, so it counts as 333 MiB and 166 MiB on a scale from 23 to 1,000 MiB.
+    // Two of three nodes have the image, so it counts as 333 MiB and 166 MiB on a scale from 23 to
+    // 1,000 MiB.
     let scores = scheduler.scores(template, Plugin::ImageLocality, &nodes).unwrap();
     assert_eq!(scores.iter().map(|score| score.normalized).collect::<Vec<_>>(), [31, 14, 0]);
 }

@@ -1,4 +1,5 @@
-//! A tournament tree, which finds the best of n scores in constant time and updates one score in log₂ n comparisons.
+//! A tournament tree, which finds the best of n scores in constant time and updates one score in
+//! log₂ n comparisons.
 
 /// A tournament tree over slots with non-negative scores. A slot without a score cannot win.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -8,7 +9,8 @@ pub(super) struct Tournament {
     first_leaf: usize,
 }
 
-/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower index. An empty slot has key 0.
+/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower
+/// index. An empty slot has key 0.
 type Key = u64;
 
 fn key(index: usize, score: Option<i32>) -> Key {

@@ -1,8 +1,12 @@
 //! The assignment problem: assign each row to a distinct column, at minimum total cost.
 //!
-//! Uses the Hungarian method with shortest augmenting paths and potentials: Kuhn (1955), Munkres (1957), in the form of Jonker and Volgenant, *A Shortest Augmenting Path Algorithm* (1987). It takes cubic time and uses only integers. To maximise, negate the costs. Forbidden pairs are not supported directly; give them a cost above any possible total.
+//! Uses the Hungarian method with shortest augmenting paths and potentials: Kuhn (1955), Munkres
+//! (1957), in the form of Jonker and Volgenant, *A Shortest Augmenting Path Algorithm* (1987). It
+//! takes cubic time and uses only integers. To maximise, negate the costs. Forbidden pairs are not
+//! supported directly; give them a cost above any possible total.
 
-/// Returns the column assigned to each row, and the minimum total cost. There must be at least as many columns as rows, and each cost times the number of rows must fit in 62 bits.
+/// Returns the column assigned to each row, and the minimum total cost. There must be at least as
+/// many columns as rows, and each cost times the number of rows must fit in 62 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -17,12 +21,14 @@
 pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
     let columns = cost.first().map_or(0, Vec::len);
     assert!(cost.len() <= columns || cost.is_empty(), "every row needs a column of its own");
-    // Invariant: cost[row][column] >= row_price[row] + column_price[column], with equality for assigned pairs.
+    // Invariant: cost[row][column] >= row_price[row] + column_price[column], with equality for
+    // assigned pairs.
     let mut row_price = vec![0; cost.len()];
     let mut column_price = vec![0; columns];
     let mut row_of: Vec<Option<usize>> = vec![None; columns];
     for new_row in 0..cost.len() {
-        // Run Dijkstra's algorithm on the reduced costs, from the new row to the nearest free column.
+        // Run Dijkstra's algorithm on the reduced costs, from the new row to the nearest free
+        // column.
         let mut distance = vec![i64::MAX; columns];
         let mut predecessor: Vec<Option<usize>> = vec![None; columns];
         let mut settled = vec![false; columns];

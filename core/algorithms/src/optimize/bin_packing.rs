@@ -1,6 +1,10 @@
 //! Bin packing: pack items into the fewest bins of equal capacity.
 //!
-//! Fit heuristics give an initial packing, and Martello and Toth's L2 gives a lower bound. If they differ, column generation (`column_generation`) solves the linear relaxation over all bin patterns. Its bound is nearly always the optimum, and rounding its solution step by step yields packings. Any remaining gap is closed by a bin-by-bin search (`completion`). Items of equal size are grouped into one *kind* with a count.
+//! Fit heuristics give an initial packing, and Martello and Toth's L2 gives a lower bound. If they
+//! differ, column generation (`column_generation`) solves the linear relaxation over all bin
+//! patterns. Its bound is nearly always the optimum, and rounding its solution step by step yields
+//! packings. Any remaining gap is closed by a bin-by-bin search (`completion`). Items of equal size
+//! are grouped into one *kind* with a count.
 
 mod bounds;
 mod column_generation;
@@ -77,7 +81,8 @@ impl ItemKinds {
         bins.into_iter().map(|(_, pattern)| pattern).collect()
     }
 
-    /// Returns the bin of each of `items` when the bins are filled with `patterns`. Items of size 0 go to the first bin.
+    /// Returns the bin of each of `items` when the bins are filled with `patterns`. Items of size 0
+    /// go to the first bin.
     fn bin_indices(&self, patterns: &[Pattern], items: &[u64]) -> Vec<usize> {
         let mut slots_by_kind: Vec<Vec<usize>> = vec![Vec::new(); self.size.len()];
         for (bin, pattern) in patterns.iter().enumerate().rev() {
@@ -94,7 +99,8 @@ impl ItemKinds {
     }
 }
 
-/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0 opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits.
+/// Packs `items` into the fewest bins. The solution lists the bin of each item. An item of size 0
+/// opens a bin only if there is no other bin. The sum of all sizes must fit in 62 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -142,7 +148,9 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     })
 }
 
-/// Decides whether `items`, each of which fits in a bin, fit in `bins` bins. Returns `Some(Some(_))` with the bin of each item if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
+/// Decides whether `items`, each of which fits in a bin, fit in `bins` bins. Returns
+/// `Some(Some(_))` with the bin of each item if they do, `Some(None)` if they provably do not, and
+/// `None` if the search gave up.
 pub(super) fn fits(
     capacity: u64,
     items: &[u64],
@@ -163,7 +171,8 @@ pub(super) fn fits(
     }
 }
 
-/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the number of bins.
+/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the
+/// number of bins.
 fn minimise_bins(
     kinds: &ItemKinds,
     best_bins: usize,

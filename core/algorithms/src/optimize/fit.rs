@@ -1,10 +1,18 @@
-//! Fit heuristics for bin packing, which place one item at a time; items and bins are vectors of resources.
+//! Fit heuristics for bin packing, which place one item at a time; items and bins are vectors of
+//! resources.
 //!
-//! Next, first, best and worst fit, in input order or with the largest items first: Johnson, *Near-Optimal Bin Packing Algorithms* (1973). With several resources, an item's size is the sum or the maximum of its shares of the capacity: Panigrahy, Talwar, Uyeda and Wieder, *Heuristics for Vector Bin Packing* (2011). Their dot product rule prefers the bin whose free capacity is best aligned with the item. For one resource, next fit provably needs at most 2 OPT − 1 bins, first fit ⌊1.7 OPT⌋, and first fit decreasing 11/9 OPT + 6/9. Only the exact search reconsiders an item once it is placed.
+//! Next, first, best and worst fit, in input order or with the largest items first: Johnson,
+//! *Near-Optimal Bin Packing Algorithms* (1973). With several resources, an item's size is the sum
+//! or the maximum of its shares of the capacity: Panigrahy, Talwar, Uyeda and Wieder, *Heuristics
+//! for Vector Bin Packing* (2011). Their dot product rule prefers the bin whose free capacity is
+//! best aligned with the item. For one resource, next fit provably needs at most 2 OPT − 1 bins,
+//! first fit ⌊1.7 OPT⌋, and first fit decreasing 11/9 OPT + 6/9. Only the exact search reconsiders
+//! an item once it is placed.
 
 use switchyard_base::order::Sort as _;
 
-/// The rule for choosing among the bins where an item fits. A new bin is opened only if the rule finds none.
+/// The rule for choosing among the bins where an item fits. A new bin is opened only if the rule
+/// finds none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
     /// The bin opened last, or a new one.
@@ -15,7 +23,8 @@ pub enum Fit {
     Best,
     /// The bin with the most free capacity. Ties go to the lowest index.
     Worst,
-    /// The bin whose free capacity has the largest dot product with the item, both as shares. Ties go to the lowest index.
+    /// The bin whose free capacity has the largest dot product with the item, both as shares. Ties
+    /// go to the lowest index.
     DotProduct,
 }
 
@@ -30,10 +39,11 @@ pub enum Order {
     DecreasingDominant,
 }
 
-/// A scale that converts resource amounts into shares of a capacity, which can be compared and added without rounding.
+/// A scale that converts resource amounts into shares of a capacity, which can be compared and
+/// added without rounding.
 ///
-/// The shares are multiples of one over the least common multiple of the capacities. Where that has more than 64 bits,
-/// they are rounded down to multiples of 2⁻⁶⁴.
+/// The shares are multiples of one over the least common multiple of the capacities. Where that has
+/// more than 64 bits, they are rounded down to multiples of 2⁻⁶⁴.
 #[derive(Clone, Debug)]
 pub struct Shares {
     unit: u128,
@@ -75,7 +85,8 @@ impl Shares {
         shares.max().unwrap_or(0)
     }
 
-    /// Returns the dot product of two vectors of shares, with each share rounded down to a multiple of 2⁻³⁰.
+    /// Returns the dot product of two vectors of shares, with each share rounded down to a multiple
+    /// of 2⁻³⁰.
     pub fn dot(&self, a: &[u64], b: &[u64], capacity: &[u64]) -> u128 {
         let coarse = |amount: u64, capacity: u64| match capacity {
             0 => 0,
@@ -114,7 +125,8 @@ impl Bin {
     }
 }
 
-/// Returns the index of the bin that `fit` chooses for `item`, or `None` if the item fits in none of the bins that the rule considers.
+/// Returns the index of the bin that `fit` chooses for `item`, or `None` if the item fits in none
+/// of the bins that the rule considers.
 pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<usize> {
     let fitting = bins.iter().enumerate().filter(|(_, bin)| bin.fits(item));
     let free_share = |bin: &Bin| shares.sum(&bin.free, &bin.capacity);
@@ -124,7 +136,8 @@ pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<u
     match fit {
         Fit::Next => bins.len().checked_sub(1).filter(|&last| bins[last].fits(item)),
         Fit::First => fitting.clone().next().map(|(index, _)| index),
-        // Compare what is free after adding the item, because it takes different shares of bins with different capacities.
+        // Compare what is free after adding the item, because it takes different shares of bins
+        // with different capacities.
         Fit::Best => {
             let free_after = |bin: &Bin| free_share(bin) - shares.sum(item, &bin.capacity);
             fitting.clone().min_by_key(|(_, bin)| free_after(bin)).map(|(index, _)| index)

@@ -1,6 +1,13 @@
-//! The generalised assignment problem: each job to one agent, within the agents' capacities, at minimum cost.
+//! The generalised assignment problem: each job to one agent, within the agents' capacities, at
+//! minimum cost.
 //!
-//! Fisher, Jaikumar and Van Wassenhove, *A Multiplier Adjustment Method for the Generalized Assignment Problem* (1986), with subgradient updates of the multipliers (Held, Wolfe and Crowder, 1974). The constraint that each job has exactly one agent is relaxed with a Lagrange multiplier, or price, per job. This leaves one knapsack per agent, and the prices are tuned to give the tightest lower bound. The search branches over the agents of the job on which the knapsacks disagree most. Prices are integer thousandths, so the bound is exact. To maximise profit, invert the order of the costs.
+//! Fisher, Jaikumar and Van Wassenhove, *A Multiplier Adjustment Method for the Generalized
+//! Assignment Problem* (1986), with subgradient updates of the multipliers (Held, Wolfe and
+//! Crowder, 1974). The constraint that each job has exactly one agent is relaxed with a Lagrange
+//! multiplier, or price, per job. This leaves one knapsack per agent, and the prices are tuned to
+//! give the tightest lower bound. The search branches over the agents of the job on which the
+//! knapsacks disagree most. Prices are integer thousandths, so the bound is exact. To maximise
+//! profit, invert the order of the costs.
 
 use super::knapsack::knapsack;
 use super::{Best, Budget, Search, StepMeter};
@@ -21,7 +28,10 @@ const STALLED_ROUNDS_MAX: i32 = 10;
 /// The step budget for one knapsack.
 const KNAPSACK_BUDGET: Budget = Budget(10_000_000);
 
-/// Assigns jobs to agents at minimum cost. The solution lists the agent of each job. The tables are indexed as `cost[agent][job]` and `load[agent][job]`. Costs must not be negative, and the sums of all costs and of all loads must fit in 50 bits. `best` is `None` if no solution was found; if `proved` is also set, none exists.
+/// Assigns jobs to agents at minimum cost. The solution lists the agent of each job. The tables are
+/// indexed as `cost[agent][job]` and `load[agent][job]`. Costs must not be negative, and the sums
+/// of all costs and of all loads must fit in 50 bits. `best` is `None` if no solution was found; if
+/// `proved` is also set, none exists.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -94,7 +104,8 @@ impl Tree<'_> {
         if self.best.as_ref().is_some_and(|best| bound >= best.value) {
             return bound;
         }
-        // Branch on the job whose number of bidders is furthest from 1. Ties go to the job with the fewest feasible agents.
+        // Branch on the job whose number of bidders is furthest from 1. Ties go to the job with the
+        // fewest feasible agents.
         let disagreement = |job: usize| bidders[job].len().abs_diff(1);
         let job = unassigned.iter().copied().max_by_key(|&job| {
             (disagreement(job), std::cmp::Reverse(self.feasible_agents(&node, job).len()))
@@ -118,7 +129,8 @@ impl Tree<'_> {
         (0..node.free.len()).filter(|&agent| self.load[agent][job] <= node.free[agent]).collect()
     }
 
-    /// Returns a lower bound for the subtree of `node`, and each job's bidders at the best prices. Returns `None` if some job fits no agent.
+    /// Returns a lower bound for the subtree of `node`, and each job's bidders at the best prices.
+    /// Returns `None` if some job fits no agent.
     fn bound(
         &mut self,
         node: &mut Node,
@@ -171,7 +183,8 @@ impl Tree<'_> {
             {
                 break;
             }
-            // Aim at the best known cost or, if there is none yet, about 5 % above the current value.
+            // Aim at the best known cost or, if there is none yet, about 5 % above the current
+            // value.
             let target_gap = best_cost.map_or(value.abs() / 20 + SCALE, |best_cost| {
                 (best_cost - node.assigned_cost) * SCALE - value
             });
@@ -184,7 +197,8 @@ impl Tree<'_> {
         Some((ceil_cost(bound) + node.assigned_cost, best_bidders))
     }
 
-    /// Returns each job's bidders: the agents that select it when each solves a knapsack over the jobs whose price exceeds their cost.
+    /// Returns each job's bidders: the agents that select it when each solves a knapsack over the
+    /// jobs whose price exceeds their cost.
     fn bidders(&mut self, node: &Node, unassigned: &[usize]) -> Vec<Vec<usize>> {
         let mut bidders = vec![Vec::new(); node.agent.len()];
         for (agent, &free) in node.free.iter().enumerate() {
@@ -208,7 +222,9 @@ impl Tree<'_> {
         bidders
     }
 
-    /// Tries to turn the bids into a feasible assignment, and keeps it if it is the best so far. Each job goes to its cheapest bidder or, if it has none, to the cheapest agent with enough capacity.
+    /// Tries to turn the bids into a feasible assignment, and keeps it if it is the best so far.
+    /// Each job goes to its cheapest bidder or, if it has none, to the cheapest agent with enough
+    /// capacity.
     fn repair(&mut self, node: &Node, unassigned: &[usize], bidders: &[Vec<usize>]) {
         let mut agents = node.agent.clone();
         let mut free = node.free.clone();

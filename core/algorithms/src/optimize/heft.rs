@@ -1,8 +1,16 @@
 //! HEFT and CPOP: list scheduling of task graphs on heterogeneous machines.
 //!
-//! Topcuoglu, Hariri and Wu, *Performance-Effective and Low-Complexity Task Scheduling for Heterogeneous Computing* (2002). A task's upward rank is its mean execution time plus the longest path from it to an exit task, including data transfers. Its downward rank is the longest path to it from an entry task. HEFT takes tasks by decreasing upward rank and assigns each to the processor that finishes it first, using an idle gap if one is long enough. CPOP takes the ready task with the largest sum of both ranks, and keeps the critical path on the one processor that runs it fastest. A transfer takes time only between different processors.
+//! Topcuoglu, Hariri and Wu, *Performance-Effective and Low-Complexity Task Scheduling for
+//! Heterogeneous Computing* (2002). A task's upward rank is its mean execution time plus the
+//! longest path from it to an exit task, including data transfers. Its downward rank is the longest
+//! path to it from an entry task. HEFT takes tasks by decreasing upward rank and assigns each to
+//! the processor that finishes it first, using an idle gap if one is long enough. CPOP takes the
+//! ready task with the largest sum of both ranks, and keeps the critical path on the one processor
+//! that runs it fastest. A transfer takes time only between different processors.
 //!
-//! Ties go to the lowest index. Upward ranks are doubles, computed as the mean plus the maximum over the outgoing paths. Two mathematically equal ranks may differ in the last bit, which then decides the order, as it does in the paper (task 4 of figure 2 comes before task 3).
+//! Ties go to the lowest index. Upward ranks are doubles, computed as the mean plus the maximum
+//! over the outgoing paths. Two mathematically equal ranks may differ in the last bit, which then
+//! decides the order, as it does in the paper (task 4 of figure 2 comes before task 3).
 
 use super::start_order::{Cycle, start_order};
 
@@ -46,7 +54,10 @@ impl Schedule {
 }
 
 impl Dag {
-    /// Creates a graph of tasks that take `time[task][processor]`. Each edge `(from, to, transfer)` makes `to` depend on data from `from` that takes `transfer` to send. Every task needs a time for every processor, there must be at least one processor, and the sum of all times must fit in 64 bits.
+    /// Creates a graph of tasks that take `time[task][processor]`. Each edge `(from, to, transfer)`
+    /// makes `to` depend on data from `from` that takes `transfer` to send. Every task needs a time
+    /// for every processor, there must be at least one processor, and the sum of all times must fit
+    /// in 64 bits.
     ///
     /// # Errors
     ///
@@ -91,7 +102,8 @@ impl Dag {
         self.schedule(|a, b| ranks[a].total_cmp(&ranks[b]), |_| None)
     }
 
-    /// Schedules the graph with CPOP, which takes the task on the longest path first and keeps the critical path on one processor.
+    /// Schedules the graph with CPOP, which takes the task on the longest path first and keeps the
+    /// critical path on one processor.
     pub fn cpop(&self) -> Schedule {
         let path_lengths = self.path_lengths();
         let path = self.critical_path(&path_lengths);
@@ -105,7 +117,8 @@ impl Dag {
         )
     }
 
-    /// Returns the length of the longest path through each task, multiplied by the number of processors so that mean times are integers.
+    /// Returns the length of the longest path through each task, multiplied by the number of
+    /// processors so that mean times are integers.
     fn path_lengths(&self) -> Vec<u128> {
         let scale = self.processors() as u128;
         let total = |task: usize| u128::from(self.time[task].iter().sum::<u64>());
@@ -143,7 +156,8 @@ impl Dag {
         path
     }
 
-    /// Schedules all tasks by repeatedly taking the ready task that is greatest by `compare`. It goes to the processor that `pinned` returns, or else to the one that finishes it first.
+    /// Schedules all tasks by repeatedly taking the ready task that is greatest by `compare`. It
+    /// goes to the processor that `pinned` returns, or else to the one that finishes it first.
     fn schedule(
         &self,
         compare: impl Fn(usize, usize) -> std::cmp::Ordering,
@@ -183,7 +197,8 @@ impl Dag {
         Schedule { order, slots }
     }
 
-    /// Returns the earliest slot for `task` on `processor`, either in a gap between the `busy` slots or after them.
+    /// Returns the earliest slot for `task` on `processor`, either in a gap between the `busy`
+    /// slots or after them.
     fn earliest_slot(&self, task: usize, processor: usize, slots: &[Slot], busy: &[Slot]) -> Slot {
         let arrivals = self.predecessors[task].iter().map(|&(previous, transfer)| {
             let from = slots[previous];

@@ -1,6 +1,13 @@
-//! Job shop scheduling: the minimum makespan of jobs whose operations each need one machine, in a given order.
+//! Job shop scheduling: the minimum makespan of jobs whose operations each need one machine, in a
+//! given order.
 //!
-//! Two methods cooperate. `Tabu` is a local search that finds good schedules quickly. `Windows` assumes a deadline (the horizon) just below the best makespan, and derives the time window of each operation. `Branch` then branches on the order of two operations on a machine, until it finds a schedule or proves the horizon infeasible, in which case the best schedule is optimal. The methods alternate in turns of growing length, so that neither spends long on what the other would find at once. Release dates, due dates, set-up times and alternative machines are not modelled.
+//! Two methods cooperate. `Tabu` is a local search that finds good schedules quickly. `Windows`
+//! assumes a deadline (the horizon) just below the best makespan, and derives the time window of
+//! each operation. `Branch` then branches on the order of two operations on a machine, until it
+//! finds a schedule or proves the horizon infeasible, in which case the best schedule is optimal.
+//! The methods alternate in turns of growing length, so that neither spends long on what the other
+//! would find at once. Release dates, due dates, set-up times and alternative machines are not
+//! modelled.
 
 mod schedule;
 mod tabu;
@@ -85,7 +92,8 @@ impl Shop {
     }
 }
 
-/// Minimises the makespan. The solution lists the start time of every operation, by job. Machine indices must be below `machines`, and the sum of all times must fit in 60 bits.
+/// Minimises the makespan. The solution lists the start time of every operation, by job. Machine
+/// indices must be below `machines`, and the sum of all times must fit in 60 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }

@@ -1,6 +1,12 @@
 //! The 0/1 knapsack problem: maximum profit in one bin.
 //!
-//! Pisinger, *A Minimal Algorithm for the 0-1 Knapsack Problem* (1997). The greedy solution sorts the items by profit per weight and takes them until one does not fit. An optimum differs from it only in a range around that item, called the core. Dynamic programming widens the core in both directions, one item at a time: later items may be added, and earlier ones removed. A state is dropped if a lighter one has at least its profit, or if even fractional items cannot lift it above the best. The table is a list of states rather than an array over the capacity, so a capacity of 10¹⁵ costs no more than one of 10³.
+//! Pisinger, *A Minimal Algorithm for the 0-1 Knapsack Problem* (1997). The greedy solution sorts
+//! the items by profit per weight and takes them until one does not fit. An optimum differs from it
+//! only in a range around that item, called the core. Dynamic programming widens the core in both
+//! directions, one item at a time: later items may be added, and earlier ones removed. A state is
+//! dropped if a lighter one has at least its profit, or if even fractional items cannot lift it
+//! above the best. The table is a list of states rather than an array over the capacity, so a
+//! capacity of 10¹⁵ costs no more than one of 10³.
 
 use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
@@ -8,7 +14,8 @@ use switchyard_base::order::Sort as _;
 /// Maximum number of entries in `Core::nodes`.
 const NODES_MAX: usize = 1 << 23;
 
-/// Selects the items with the highest total profit within `capacity`. The solution has one flag per item. The sum of the weights and the sum of the profits must each fit in 63 bits.
+/// Selects the items with the highest total profit within `capacity`. The solution has one flag per
+/// item. The sum of the weights and the sum of the profits must each fit in 63 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -67,7 +74,8 @@ struct Item {
 }
 
 impl Item {
-    /// Returns the profit times the weight of `other`, for comparing profit per weight without division.
+    /// Returns the profit times the weight of `other`, for comparing profit per weight without
+    /// division.
     fn scaled_profit(&self, other: &Self) -> i128 {
         i128::from(self.profit) * i128::from(other.weight)
     }
@@ -78,11 +86,13 @@ impl Item {
 struct State {
     weight: i64,
     profit: i64,
-    /// Index in `Core::nodes` of the last difference from the greedy solution, or 0 if there is none.
+    /// Index in `Core::nodes` of the last difference from the greedy solution, or 0 if there is
+    /// none.
     node: u32,
 }
 
-/// An entry in a linked list of differences from the greedy solution: `item` is toggled after the changes in `parent`.
+/// An entry in a linked list of differences from the greedy solution: `item` is toggled after the
+/// changes in `parent`.
 struct Node {
     parent: u32,
     item: u32,
@@ -129,7 +139,8 @@ impl<'a> Core<'a> {
         }
     }
 
-    /// Widens the core until no state can beat the best. Returns `false` if the step or memory limit is reached first.
+    /// Widens the core until no state can beat the best. Returns `false` if the step or memory
+    /// limit is reached first.
     fn expand(&mut self) -> bool {
         self.keep_promising();
         while !self.states.is_empty() && (self.left > 0 || self.right < self.items.len()) {
@@ -150,7 +161,9 @@ impl<'a> Core<'a> {
         true
     }
 
-    /// Merges the states with copies in which `item` is added (`sign` is 1) or removed (`sign` is -1). Returns `false` and leaves the states unchanged if that would exceed the step or memory limit.
+    /// Merges the states with copies in which `item` is added (`sign` is 1) or removed (`sign` is
+    /// -1). Returns `false` and leaves the states unchanged if that would exceed the step or memory
+    /// limit.
     fn branch(&mut self, item: usize, sign: i64) -> bool {
         let count = self.states.len();
         if !self.meter.spend(8 * count as u64 + 1) || self.nodes.len() + count > NODES_MAX {
@@ -213,7 +226,8 @@ impl<'a> Core<'a> {
         self.states = states;
     }
 
-    /// Returns the profit of `state` if fractions of items could be added or removed, or `None` if it can never become feasible.
+    /// Returns the profit of `state` if fractions of items could be added or removed, or `None` if
+    /// it can never become feasible.
     fn upper_bound(&self, state: &State) -> Option<i64> {
         let free = i128::from(self.capacity - state.weight);
         let next =

@@ -1,6 +1,9 @@
 //! Linear programming, using the simplex method of the `microlp` library.
 //!
-//! The solution is a vertex; if several are optimal, any one of them. Numbers are doubles, and a solution that violates a constraint by more than a rounding error is rejected. Integer variables are not supported, because the exact solvers in the sibling modules have their own bounds and are faster.
+//! The solution is a vertex; if several are optimal, any one of them. Numbers are doubles, and a
+//! solution that violates a constraint by more than a rounding error is rejected. Integer variables
+//! are not supported, because the exact solvers in the sibling modules have their own bounds and
+//! are faster.
 
 use good_lp::{
     Expression, ProblemVariables, ResolutionError, Solution, SolverModel, Variable, microlp,
@@ -68,7 +71,8 @@ pub enum Answer {
     Infeasible,
 }
 
-/// The error for a program whose numbers differ so much in magnitude that rounding makes the solution unreliable.
+/// The error for a program whose numbers differ so much in magnitude that rounding makes the
+/// solution unreliable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Illconditioned;
 

@@ -1,6 +1,12 @@
-//! Mapping heuristics for independent tasks on heterogeneous machines, with each task's time on each machine known.
+//! Mapping heuristics for independent tasks on heterogeneous machines, with each task's time on
+//! each machine known.
 //!
-//! Maheswaran, Ali, Siegel, Hensgen and Freund, *Dynamic Mapping of a Class of Independent Tasks onto Heterogeneous Computing Systems* (1999), sections 3 and 4; Braun et al. (2001) compare the rules. The immediate rules take tasks in input order, and the batch rules choose among all remaining tasks. On identical machines, minimum completion time is Graham's list scheduling, which is within 4/3 − 1/(3m) of the optimum if the longest task comes first. Ties go to the lowest task or machine index. Arrivals during a batch are not modelled.
+//! Maheswaran, Ali, Siegel, Hensgen and Freund, *Dynamic Mapping of a Class of Independent Tasks
+//! onto Heterogeneous Computing Systems* (1999), sections 3 and 4; Braun et al. (2001) compare the
+//! rules. The immediate rules take tasks in input order, and the batch rules choose among all
+//! remaining tasks. On identical machines, minimum completion time is Graham's list scheduling,
+//! which is within 4/3 − 1/(3m) of the optimum if the longest task comes first. Ties go to the
+//! lowest task or machine index. Arrivals during a batch are not modelled.
 
 /// A heuristic that chooses the next task and its machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,7 +21,9 @@ pub enum Rule {
     MinMin,
     /// The task whose earliest finish is latest goes next, to the machine that finishes it first.
     MaxMin,
-    /// A machine that is the first choice of several tasks goes to the task that would lose most with its second choice. Each machine takes at most one task per round, and the other tasks wait for the next round.
+    /// A machine that is the first choice of several tasks goes to the task that would lose most
+    /// with its second choice. Each machine takes at most one task per round, and the other tasks
+    /// wait for the next round.
     Sufferage,
 }
 
@@ -63,7 +71,9 @@ impl Mapping {
     }
 }
 
-/// Maps tasks to machines by `rule`. `time[task][machine]` is the execution time, and `ready[machine]` is when the machine becomes free. There must be at least one machine, and the sum of all times must fit in 64 bits.
+/// Maps tasks to machines by `rule`. `time[task][machine]` is the execution time, and
+/// `ready[machine]` is when the machine becomes free. There must be at least one machine, and the
+/// sum of all times must fit in 64 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -123,7 +133,8 @@ fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
     }
 }
 
-/// Runs one round of the sufferage heuristic, which gives each machine at most one task. Returns the unassigned tasks.
+/// Runs one round of the sufferage heuristic, which gives each machine at most one task. Returns
+/// the unassigned tasks.
 fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, remaining: &[usize]) -> Vec<usize> {
     let mut claims: Vec<Option<(u64, usize)>> = vec![None; mapping.ready.len()];
     for &task in remaining {
@@ -166,7 +177,8 @@ mod tests {
         }
     }
 
-    /// The three rules take the tasks in input order, longest first and shortest first, respectively.
+    /// The three rules take the tasks in input order, longest first and shortest first,
+    /// respectively.
     #[test]
     fn rules_reduce_to_list_scheduling_on_identical_machines() {
         let times: Vec<_> = [5, 5, 4, 4, 3, 3, 3].iter().map(|&length| vec![length; 3]).collect();

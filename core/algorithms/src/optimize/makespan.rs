@@ -1,13 +1,17 @@
 //! Makespan minimisation on identical machines.
 //!
-//! The search starts with longest job first, which is within 4/3 − 1/(3m) of the optimum (Graham, 1969). It then uses a knapsack to rebalance the most loaded machine with another, as long as that helps. The rest is bin packing: a makespan is achievable if the jobs fit in one bin of that capacity per machine. The search bisects between the lower bound and the best schedule.
+//! The search starts with longest job first, which is within 4/3 − 1/(3m) of the optimum (Graham,
+//! 1969). It then uses a knapsack to rebalance the most loaded machine with another, as long as
+//! that helps. The rest is bin packing: a makespan is achievable if the jobs fit in one bin of that
+//! capacity per machine. The search bisects between the lower bound and the best schedule.
 
 use super::bin_packing::fits;
 use super::knapsack::knapsack;
 use super::{Best, Budget, Search, StepMeter};
 use switchyard_base::order::Sort as _;
 
-/// Minimises the makespan. The solution lists the machine of each job. There must be at least one machine, and the sum of `lengths` must fit in 62 bits.
+/// Minimises the makespan. The solution lists the machine of each job. There must be at least one
+/// machine, and the sum of `lengths` must fit in 62 bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -48,7 +52,8 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
     Search { best: Some(best), bound: bound as i64, proved: bound == value, steps: meter.steps }
 }
 
-/// Redistributes the jobs of the most loaded machine and one other machine, as long as that lowers the higher load.
+/// Redistributes the jobs of the most loaded machine and one other machine, as long as that lowers
+/// the higher load.
 fn even_out(
     machines: usize,
     lengths: &[u64],
@@ -87,7 +92,8 @@ fn even_out(
     }
 }
 
-/// Assigns each job in `order` to the least loaded machine, and returns the machine of each job. Ties go to the lowest index.
+/// Assigns each job in `order` to the least loaded machine, and returns the machine of each job.
+/// Ties go to the lowest index.
 fn longest_first_schedule(machines: usize, lengths: &[u64], order: &[usize]) -> Vec<usize> {
     let mut loads = vec![0; machines];
     let mut machine_of = vec![0; lengths.len()];

@@ -1,6 +1,10 @@
 //! Minimum-cost packing: items onto heterogeneous nodes, each of which has a price if it is used.
 //!
-//! Sets of nodes are explored best-first by a lower bound: the set's cost, plus the cheapest fractions of other nodes that cover its missing capacity. The first set into which all items can be packed is the cheapest. The `packing` module checks that node by node. Beforehand, a knapsack reduces each node's capacity to what the items can use, given its other resources. Pairs of items may be required to be on different nodes. Usage-dependent costs are not modelled.
+//! Sets of nodes are explored best-first by a lower bound: the set's cost, plus the cheapest
+//! fractions of other nodes that cover its missing capacity. The first set into which all items can
+//! be packed is the cheapest. The `packing` module checks that node by node. Beforehand, a knapsack
+//! reduces each node's capacity to what the items can use, given its other resources. Pairs of
+//! items may be required to be on different nodes. Usage-dependent costs are not modelled.
 
 mod packing;
 
@@ -41,9 +45,12 @@ pub struct Node {
 /// A bit set of node indices.
 type Set = u128;
 
-/// Places all items so that the total cost of the used nodes is minimal. The solution lists the node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None` if no solution was found; if `proved` is also set, none exists.
+/// Places all items so that the total cost of the used nodes is minimal. The solution lists the
+/// node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None`
+/// if no solution was found; if `proved` is also set, none exists.
 ///
-/// The total capacity and total demand of each resource, and the total cost, must each fit in 62 bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`].
+/// The total capacity and total demand of each resource, and the total cost, must each fit in 62
+/// bits. No search is made if the input exceeds [`NODES_MAX`], [`ITEMS_MAX`] or [`RESOURCES_MAX`].
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -73,7 +80,8 @@ pub fn search(
     Search { best, bound, proved, steps: meter.steps }
 }
 
-/// Returns `node` with each capacity reduced to the amount that `items` can use on it. A scarce resource limits the use of the others.
+/// Returns `node` with each capacity reduced to the amount that `items` can use on it. A scarce
+/// resource limits the use of the others.
 fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     let mut node = node.clone();
     let fitting: Vec<&Vec<u64>> = items
@@ -106,9 +114,11 @@ struct NodeSetSearch<'a> {
     /// The total demand of all items for each resource.
     total: Vec<u64>,
     waiting: BinaryHeap<Reverse<Candidate>>,
-    /// The shape of each node: the index of the first node with equal capacity. Packing depends only on how many nodes of each shape a set has.
+    /// The shape of each node: the index of the first node with equal capacity. Packing depends
+    /// only on how many nodes of each shape a set has.
     shape: Vec<usize>,
-    /// Node counts per shape that proved insufficient. Any set with no more of each shape is also insufficient.
+    /// Node counts per shape that proved insufficient. Any set with no more of each shape is also
+    /// insufficient.
     refuted: Vec<Vec<u8>>,
 }
 
@@ -154,7 +164,8 @@ impl<'a> NodeSetSearch<'a> {
         }
     }
 
-    /// Finds an initial solution: packs onto all nodes, then drops each node, most expensive first, if a packing without it is found quickly.
+    /// Finds an initial solution: packs onto all nodes, then drops each node, most expensive first,
+    /// if a packing without it is found quickly.
     fn first_answer(
         &mut self,
         packing: &Packing,
@@ -173,7 +184,8 @@ impl<'a> NodeSetSearch<'a> {
         Some(self.with_cost(answer))
     }
 
-    /// Packs the items onto the nodes in `set`, unless the set is already known to be insufficient. Returns `Some(None)` if they do not fit, and `None` if the search gave up.
+    /// Packs the items onto the nodes in `set`, unless the set is already known to be insufficient.
+    /// Returns `Some(None)` if they do not fit, and `None` if the search gave up.
     fn pack(
         &mut self,
         set: Set,
@@ -210,7 +222,8 @@ impl<'a> NodeSetSearch<'a> {
         Best { value, answer }
     }
 
-    /// Returns the cheapest placement found, a lower bound on the cost, and whether the result is proved optimal.
+    /// Returns the cheapest placement found, a lower bound on the cost, and whether the result is
+    /// proved optimal.
     fn cheapest(
         &mut self,
         packing: &Packing,
@@ -239,7 +252,8 @@ impl<'a> NodeSetSearch<'a> {
         (best, bound, true)
     }
 
-    /// Enqueues every extension of `parent` by one node. Among identical nodes, only the first is used.
+    /// Enqueues every extension of `parent` by one node. Among identical nodes, only the first is
+    /// used.
     fn grow(&mut self, parent: Candidate, meter: &mut StepMeter) {
         for index in parent.from..self.order.len() {
             let node = self.order[index];
@@ -275,7 +289,8 @@ impl<'a> NodeSetSearch<'a> {
             .all(|(resource, total)| self.capacity(set, resource) >= *total)
     }
 
-    /// Returns a lower bound on the cost of covering the capacity that `set` lacks with nodes from index `from` of `order`. Returns `None` if they cannot cover it.
+    /// Returns a lower bound on the cost of covering the capacity that `set` lacks with nodes from
+    /// index `from` of `order`. Returns `None` if they cannot cover it.
     fn price_of_rest(&self, set: Set, from: usize) -> Option<u64> {
         let price = |(resource, by_price): (usize, &Vec<usize>)| {
             let mut missing = self.total[resource].saturating_sub(self.capacity(set, resource));

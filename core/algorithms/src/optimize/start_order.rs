@@ -1,6 +1,10 @@
 //! Start order: a topological sort of items by their dependencies.
 //!
-//! Kahn, *Topological Sorting of Large Networks* (1962). A wave consists of the items whose dependencies are all in earlier waves. The total order repeatedly takes the lowest index that may start. If items are numbered in name order, both results are sorted by name. The stop order is the reverse. The caller decides when a dependency counts as met, for example after a health check.
+//! Kahn, *Topological Sorting of Large Networks* (1962). A wave consists of the items whose
+//! dependencies are all in earlier waves. The total order repeatedly takes the lowest index that
+//! may start. If items are numbered in name order, both results are sorted by name. The stop order
+//! is the reverse. The caller decides when a dependency counts as met, for example after a health
+//! check.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -18,7 +22,8 @@ pub struct StartOrder {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cycle(pub Vec<usize>);
 
-/// Returns the start order of items, where `dependencies[item]` lists the items that must start first. Duplicate dependencies have no effect.
+/// Returns the start order of items, where `dependencies[item]` lists the items that must start
+/// first. Duplicate dependencies have no effect.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -30,7 +35,8 @@ pub struct Cycle(pub Vec<usize>);
 ///
 /// # Errors
 ///
-/// Returns an error if the dependencies form a cycle. The reported cycle is the one reached from the lowest blocked item, and it starts at its lowest index.
+/// Returns an error if the dependencies form a cycle. The reported cycle is the one reached from
+/// the lowest blocked item, and it starts at its lowest index.
 pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
     let mut in_degree: Vec<usize> = dependencies.iter().map(Vec::len).collect();
     let mut dependents = vec![Vec::new(); dependencies.len()];
@@ -63,7 +69,8 @@ pub fn start_order(dependencies: &[Vec<usize>]) -> Result<StartOrder, Cycle> {
     Ok(StartOrder { waves, order })
 }
 
-/// Returns a cycle among the blocked items. Each of them depends on another blocked item, so following the lowest such dependency must repeat an item.
+/// Returns a cycle among the blocked items. Each of them depends on another blocked item, so
+/// following the lowest such dependency must repeat an item.
 fn find_cycle(dependencies: &[Vec<usize>], in_degree: &[usize]) -> Cycle {
     let is_blocked = |item: &usize| in_degree[*item] > 0;
     let mut path = vec![(0..dependencies.len()).find(is_blocked).expect("something waits")];

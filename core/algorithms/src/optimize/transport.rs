@@ -1,6 +1,11 @@
 //! The transportation problem: supplies from sources to sinks of limited capacity, at minimum cost.
 //!
-//! Hitchcock, *The Distribution of a Product from Several Sources to Numerous Localities* (1941), solved by successive shortest paths with potentials: Edmonds and Karp (1972), Tomizawa (1971). Each source in turn sends its supply along the cheapest path, which may reroute earlier shipments. Reduced costs are never negative, so Dijkstra's algorithm finds that path. This is a linear program, so a supply may be split; if the sinks are bins, the cost is a lower bound for indivisible items. All arithmetic uses integers.
+//! Hitchcock, *The Distribution of a Product from Several Sources to Numerous Localities* (1941),
+//! solved by successive shortest paths with potentials: Edmonds and Karp (1972), Tomizawa (1971).
+//! Each source in turn sends its supply along the cheapest path, which may reroute earlier
+//! shipments. Reduced costs are never negative, so Dijkstra's algorithm finds that path. This is a
+//! linear program, so a supply may be split; if the sinks are bins, the cost is a lower bound for
+//! indivisible items. All arithmetic uses integers.
 
 use super::{Budget, StepMeter};
 
@@ -13,7 +18,9 @@ pub struct Transport {
     pub cost: i128,
 }
 
-/// Ships all of `supply` to sinks with `capacity` at minimum cost. `cost[source][sink]` is the non-negative cost per unit, or `None` if there is no route. Returns `None` if the sinks cannot take everything or the budget runs out. A few hundred steps per source and sink are enough.
+/// Ships all of `supply` to sinks with `capacity` at minimum cost. `cost[source][sink]` is the
+/// non-negative cost per unit, or `None` if there is no route. Returns `None` if the sinks cannot
+/// take everything or the budget runs out. A few hundred steps per source and sink are enough.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -50,7 +57,8 @@ pub fn transport(
     Some(Transport { amount, cost })
 }
 
-/// The flow network. Invariant: a route's reduced cost (its cost plus the source's potential minus the sink's) is at least 0, and exactly 0 if the route carries flow.
+/// The flow network. Invariant: a route's reduced cost (its cost plus the source's potential minus
+/// the sink's) is at least 0, and exactly 0 if the route carries flow.
 struct Network<'a> {
     cost: &'a [Vec<Option<i64>>],
     /// The remaining capacity of each sink.
@@ -171,7 +179,8 @@ mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
 
-    /// Returns the minimum cost by trying every sink for every unit. `units` lists the source of each unit.
+    /// Returns the minimum cost by trying every sink for every unit. `units` lists the source of
+    /// each unit.
     fn brute_force(
         units: &[usize],
         capacity: &mut [u64],

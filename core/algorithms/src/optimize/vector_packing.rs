@@ -1,6 +1,11 @@
 //! Vector bin packing: items with several resources into the fewest bins of one capacity.
 //!
-//! Uses bin completion (Korf, 2003). The largest remaining item opens a bin. The search tries every filling of that bin, fullest first, that stays within the total waste allowed for each resource. A filling is skipped if a remaining item could be added, or could replace an item that is no larger in any resource. Failed states are memoised. The number of bins increases from a lower bound until the items fit. That bound combines the bound for each single resource with a set of items of which no two fit in one bin.
+//! Uses bin completion (Korf, 2003). The largest remaining item opens a bin. The search tries every
+//! filling of that bin, fullest first, that stays within the total waste allowed for each resource.
+//! A filling is skipped if a remaining item could be added, or could replace an item that is no
+//! larger in any resource. Failed states are memoised. The number of bins increases from a lower
+//! bound until the items fit. That bound combines the bound for each single resource with a set of
+//! items of which no two fit in one bin.
 
 use super::bin_packing::martello_toth_bound;
 use super::fit::{Fit, Order, Shares, bins, pack};
@@ -12,13 +17,16 @@ use switchyard_base::order::Sort as _;
 /// Maximum number of items for the exact search. Larger inputs get the best heuristic packing.
 pub const ITEMS_MAX: usize = 128;
 
-/// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove infeasibility.
+/// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove
+/// infeasibility.
 const FILLINGS_MAX: usize = 50_000;
 
 /// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 500_000;
 
-/// Packs `items` into the fewest bins. The solution lists the bin of each item. Every item must have as many resources as `capacity`, and the total demand for each resource must fit in 62 bits.
+/// Packs `items` into the fewest bins. The solution lists the bin of each item. Every item must
+/// have as many resources as `capacity`, and the total demand for each resource must fit in 62
+/// bits.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_algorithms::optimize; }
@@ -108,7 +116,8 @@ struct Completion {
     input_index: Vec<usize>,
     /// Each item's share of a bin, summed over the resources.
     share: Vec<u128>,
-    /// The items that need at least as much of every resource as each item. Among identical items, the earlier ones dominate the later ones.
+    /// The items that need at least as much of every resource as each item. Among identical items,
+    /// the earlier ones dominate the later ones.
     dominators: Vec<Set>,
     bins: Vec<Set>,
     failures: BTreeSet<(usize, Set)>,
@@ -143,7 +152,9 @@ impl Completion {
         }
     }
 
-    /// Decides whether the items fit in `bins` bins. Returns `Some(Some(_))` with the bin of each input item if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
+    /// Decides whether the items fit in `bins` bins. Returns `Some(Some(_))` with the bin of each
+    /// input item if they do, `Some(None)` if they provably do not, and `None` if the search gave
+    /// up.
     fn complete(&mut self, bins: usize, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let total = |resource: usize| {
             self.items.iter().map(|item| u128::from(item[resource])).sum::<u128>()
@@ -170,7 +181,8 @@ impl Completion {
         Some(Some(packing))
     }
 
-    /// Tries to pack `remaining` into `bins_left` bins with at most `allowed_waste` of each resource unused in total. Returns whether it succeeded.
+    /// Tries to pack `remaining` into `bins_left` bins with at most `allowed_waste` of each
+    /// resource unused in total. Returns whether it succeeded.
     fn fill(
         &mut self,
         remaining: Set,
@@ -287,7 +299,8 @@ impl OpenBin<'_> {
             .collect()
     }
 
-    /// Returns whether a remaining item could be added, or could replace a different item that is no larger in any resource.
+    /// Returns whether a remaining item could be added, or could replace a different item that is
+    /// no larger in any resource.
     fn is_dominated(&self, contents: Set, available: &[u64]) -> bool {
         let unpacked = self.remaining & !contents;
         set_bits(unpacked).any(|item| self.fits(item, available))

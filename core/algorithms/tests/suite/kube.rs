@@ -1,4 +1,6 @@
-//! Property tests of the scheduler on random clusters. The score index decides like a full scan, past decisions keep their explanations, the filters agree with a naive implementation, and preemption evicts no pod that could stay.
+//! Property tests of the scheduler on random clusters. The score index decides like a full scan,
+//! past decisions keep their explanations, the filters agree with a naive implementation, and
+//! preemption evicts no pod that could stay.
 //!
 //! A failure names the seed of the cluster and the step.
 
@@ -144,7 +146,8 @@ proptest! {
                 prop_assert_eq!(found.victims.is_empty(), scheduler.verdicts(template).iter().any(|verdict| verdict.status() == Status::Fits));
                 for bound in evicted {
                     prop_assert!(after.cluster().pod_template(bound.template).priority < pod.priority);
-                    // If only resources matter, restoring any one victim must make the pod stop fitting.
+                    // If only resources matter, restoring any one victim must make the pod stop
+                    // fitting.
                     if shape == Shape::Resources {
                         let restored = after.bind(bound.template, bound.node, bound.start).expect("the node is there");
                         prop_assert!(!fits(&after));

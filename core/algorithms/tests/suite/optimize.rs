@@ -1,4 +1,5 @@
-//! Exact solvers against enumeration, and heuristics against their proven bounds, on small random cases.
+//! Exact solvers against enumeration, and heuristics against their proven bounds, on small random
+//! cases.
 
 #![cfg(not(target_arch = "wasm32"))]
 

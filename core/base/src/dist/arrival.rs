@@ -1,6 +1,8 @@
 //! Sampling of the arrival times of a source's tasks.
 //!
-//! An [`ArrivalSampler`] advances along the time axis. Real-valued interarrival gaps are rounded to a fraction of a microsecond. The remainder from rounding an arrival down is carried to the next one, so the rate is met however small the gaps are.
+//! An [`ArrivalSampler`] advances along the time axis. Real-valued interarrival gaps are rounded to
+//! a fraction of a microsecond. The remainder from rounding an arrival down is carried to the next
+//! one, so the rate is met however small the gaps are.
 
 use super::Arrivals;
 use super::ziggurat::Ziggurat;
@@ -11,10 +13,12 @@ use crate::rng::Rng;
 /// Maximum arrival rate per second: one task per microsecond.
 const RATE_MAX: f64 = 1e6;
 
-/// Minimum mean number of tasks per burst. With fewer, finding a burst that is not empty takes too long.
+/// Minimum mean number of tasks per burst. With fewer, finding a burst that is not empty takes too
+/// long.
 const BURST_MIN: f64 = 1e-3;
 
-/// Maximum number of tasks per diurnal period. With more, thinning through the trough at full amplitude takes too long.
+/// Maximum number of tasks per diurnal period. With more, thinning through the trough at full
+/// amplitude takes too long.
 const PERIOD_TASKS_MAX: f64 = 1e10;
 
 /// A sampler of the successive arrival times of one source.
@@ -67,7 +71,8 @@ impl Gaps {
     /// Returns `now` plus one random gap, or [`Time::NEVER`] if that is beyond [`LONGEST`].
     #[inline]
     fn after(&mut self, now: Time, rng: &mut Rng) -> Time {
-        // The carry is an integer, so the next draw does not have to wait for floating-point rounding.
+        // The carry is an integer, so the next draw does not have to wait for floating-point
+        // rounding.
         let gap = (self.mean * self.tables.exponential(rng) + 0.5) as i64 as u64 + self.carry;
         self.carry = gap % TICKS_PER_MICRO;
         clamp_to_longest(now.0.saturating_add(gap / TICKS_PER_MICRO))
@@ -101,7 +106,8 @@ impl ArrivalSampler {
         }))
     }
 
-    /// Returns the arrival after the one at `now`, or the first arrival of a source that starts at `now`. Returns [`Time::NEVER`] if it would be beyond [`LONGEST`].
+    /// Returns the arrival after the one at `now`, or the first arrival of a source that starts at
+    /// `now`. Returns [`Time::NEVER`] if it would be beyond [`LONGEST`].
     #[inline]
     pub fn next(&mut self, now: Time, rng: &mut Rng) -> Time {
         match &mut self.0 {
@@ -120,7 +126,8 @@ impl ArrivalSampler {
     }
 }
 
-/// Returns the next arrival of an on-off process, which begins with a burst. The rest of a gap is discarded when a burst ends, because a Poisson process is memoryless.
+/// Returns the next arrival of an on-off process, which begins with a burst. The rest of a gap is
+/// discarded when a burst ends, because a Poisson process is memoryless.
 fn next_in_bursts(
     gaps: &mut Gaps,
     on: &mut Gaps,
@@ -146,7 +153,8 @@ fn next_in_bursts(
     next
 }
 
-/// Returns the next arrival by thinning (Lewis and Shedler, 1979). Candidates arrive at the peak rate, and each is accepted with probability current rate / peak rate.
+/// Returns the next arrival by thinning (Lewis and Shedler, 1979). Candidates arrive at the peak
+/// rate, and each is accepted with probability current rate / peak rate.
 fn next_by_thinning(
     gaps: &mut Gaps,
     swing: f64,
@@ -173,7 +181,8 @@ impl Arrivals {
     /// Validates the parameters of the arrival process.
     ///
     /// # Errors
-    /// Returns an error if a parameter is invalid, with the name of the first such parameter and what was expected.
+    /// Returns an error if a parameter is invalid, with the name of the first such parameter and
+    /// what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
             Self::Poisson { rate } => check_rate(rate),
@@ -222,7 +231,8 @@ impl Arrivals {
         }
     }
 
-    /// Returns this process with its arrival rate multiplied by `factor`. Bursts, pauses and diurnal periods keep their lengths.
+    /// Returns this process with its arrival rate multiplied by `factor`. Bursts, pauses and
+    /// diurnal periods keep their lengths.
     #[must_use]
     pub fn times(&self, factor: f64) -> Self {
         let shorter = |gap: Duration| Duration((gap.0 as f64 / factor + 0.5) as u64);
@@ -327,7 +337,8 @@ mod tests {
             .windows(2)
             .filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1))
             .count() as f64;
-        // A cycle of on and off takes 4 s, and a silence longer than 1 s ends about e^(-1/3) of them.
+        // A cycle of on and off takes 4 s, and a silence longer than 1 s ends about e^(-1/3) of
+        // them.
         assert!((long_gaps / (20_000.0 / 4.0 * 0.72) - 1.0).abs() < 0.1, "{long_gaps}");
     }
 
@@ -337,7 +348,8 @@ mod tests {
         for at in arrivals(&kinds()[4], 20_000) {
             quarters[(at.0 / SECOND % 100 / 25) as usize] += 1;
         }
-        // The mean of the sine over its first quarter is 2/π, so 5 × (1 ± 0.8 × 2/π) tasks a second.
+        // The mean of the sine over its first quarter is 2/π, so 5 × (1 ± 0.8 × 2/π) tasks a
+        // second.
         let rates = quarters.map(|count| f64::from(count) / 5_000.0);
         for (rate, expected) in rates.iter().zip([7.546, 7.546, 2.454, 2.454]) {
             assert!((rate - expected).abs() < 0.15, "{rates:?}");

@@ -1,7 +1,9 @@
-//! Normal and empirical service times. They are separate because [`super::Distribution`] is released and cannot gain variants.
+//! Normal and empirical service times. They are separate because [`super::Distribution`] is
+//! released and cannot gain variants.
 //!
-//! Between two percentiles the logarithm of the time is linear in the normal score, so two of them give a log-normal distribution.
-//! Straight lines between the times themselves would put the mean far too high.
+//! Between two percentiles the logarithm of the time is linear in the normal score, so two of them
+//! give a log-normal distribution. Straight lines between the times themselves would put the mean
+//! far too high.
 
 use super::{Fault, Sampler, Shape, Skewed, check_bounds, check_positive, fault, micros, normal};
 use crate::clock::Duration;
@@ -32,8 +34,8 @@ pub enum ServiceTime {
     },
     /// Measured times, of which each task draws one.
     Samples(Vec<Duration>),
-    /// Measured percentiles, at least 2, such as `{p50: 20ms, p99.9: 1s}`. The distribution is log-normal between them
-    /// and beyond them; `min` and `max` cut it off.
+    /// Measured percentiles, at least 2, such as `{p50: 20ms, p99.9: 1s}`. The distribution is
+    /// log-normal between them and beyond them; `min` and `max` cut it off.
     Percentiles(BTreeMap<String, Duration>),
 }
 
@@ -71,7 +73,8 @@ impl ServiceTime {
     /// Creates a sampler for this distribution.
     ///
     /// # Errors
-    /// Returns an error if a parameter is invalid, with the name of the first such parameter and what was expected.
+    /// Returns an error if a parameter is invalid, with the name of the first such parameter and
+    /// what was expected.
     pub fn sampler(&self) -> Result<Sampler, Fault> {
         Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
     }

@@ -28,8 +28,8 @@ pub enum Arrivals {
         /// Maximum interarrival time.
         high: Duration,
     },
-    /// On-off process: Poisson arrivals during bursts and none between them. The lengths of both phases are
-    /// exponentially distributed.
+    /// On-off process: Poisson arrivals during bursts and none between them. The lengths of both
+    /// phases are exponentially distributed.
     Bursty {
         /// Arrival rate during a burst, in tasks per second or with a unit, such as `200/h`.
         #[serde(deserialize_with = "quantity::deserialize_rate")]
@@ -53,19 +53,22 @@ pub enum Arrivals {
     },
 }
 
-/// Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their keys.
+/// Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their
+/// keys.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Keys {
     /// Number of distinct keys.
     pub count: u32,
-    /// Zipf exponent, from 0 (uniform) to 10: the popularity of the k-th key is proportional to 1 / k^skew. Default 0.
+    /// Zipf exponent, from 0 (uniform) to 10: the popularity of the k-th key is proportional to 1 /
+    /// k^skew. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub skew: f64,
 }
 
-/// Probability distribution of a duration. A plain duration, such as `20s`, is short for `{fixed: 20s}`.
+/// Probability distribution of a duration. A plain duration, such as `20s`, is short for
+/// `{fixed: 20s}`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(transform = allow_plain_duration))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
@@ -98,7 +101,8 @@ pub enum Distribution {
         /// Shape (tail index), without a unit; the mean is finite only above 1.
         shape: f64,
     },
-    /// Hyperexponential distribution: exponential with mean `mean1` with probability `p`, otherwise with mean `mean2`.
+    /// Hyperexponential distribution: exponential with mean `mean1` with probability `p`, otherwise
+    /// with mean `mean2`.
     Hyperexponential {
         /// Probability of the first branch, from 0 to 1.
         p: f64,

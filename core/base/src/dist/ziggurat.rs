@@ -1,12 +1,14 @@
 //! Sampling of exponential variables with mean 1 by the ziggurat method.
 //!
-//! Marsaglia and Tsang, *The Ziggurat Method for Generating Random Variables* (2000), section 3. The area under
-//! e⁻ˣ is cut into 256 layers of equal area, each a rectangle from 0 to its edge; the lowest has the tail beyond its
-//! edge instead of a corner. A random word picks a layer and a point along it. Points left of the next layer's edge
-//! lie under the curve whatever their height: 97.8 % of all draws end there. The rest compare a height, or, in the
-//! tail, begin anew from its edge, since an exponential has no memory.
+//! Marsaglia and Tsang, *The Ziggurat Method for Generating Random Variables* (2000), section 3.
+//! The area under e⁻ˣ is cut into 256 layers of equal area, each a rectangle from 0 to its edge;
+//! the lowest has the tail beyond its edge instead of a corner. A random word picks a layer and a
+//! point along it. Points left of the next layer's edge lie under the curve whatever their height:
+//! 97.8 % of all draws end there. The rest compare a height, or, in the tail, begin anew from its
+//! edge, since an exponential has no memory.
 //!
-//! The paper uses 32-bit words, whose layer bits also choose the point; here layer and point have bits of their own.
+//! The paper uses 32-bit words, whose layer bits also choose the point; here layer and point have
+//! bits of their own.
 
 use crate::rng::Rng;
 use std::sync::LazyLock;
@@ -94,7 +96,8 @@ fn layer_of(bits: u64) -> usize {
     (bits % LAYERS as u64) as usize
 }
 
-/// Returns the right edges of the layers from the bottom up, followed by 0. The bottom layer gets the edge of a rectangle with the common area.
+/// Returns the right edges of the layers from the bottom up, followed by 0. The bottom layer gets
+/// the edge of a rectangle with the common area.
 fn edges() -> [f64; LAYERS + 1] {
     let mut edges = [0.0; LAYERS + 1];
     let area = (TAIL + 1.0) * libm::exp(-TAIL);

@@ -1,6 +1,8 @@
 //! The client for an interpreter that runs as a separate program, to which every request is copied.
 //!
-//! The remote interpreter caches script states by version. A message carries the version, and the reply lists the edits, which the client applies to its own copy. A full state is therefore sent only on a cache miss: after a rewind, an eviction, or a restart of the interpreter.
+//! The remote interpreter caches script states by version. A message carries the version, and the
+//! reply lists the edits, which the client applies to its own copy. A full state is therefore sent
+//! only on a cache miss: after a rewind, an eviction, or a restart of the interpreter.
 
 use super::{Datum, Reply, Request};
 use serde::{Deserialize, Serialize};
@@ -29,7 +31,8 @@ pub enum Answer {
     Miss,
 }
 
-/// The next unused state version. Versions are never reused, so branches of a run never share one for different values.
+/// The next unused state version. Versions are never reused, so branches of a run never share one
+/// for different values.
 static NEXT_VERSION: AtomicU64 = AtomicU64::new(1);
 
 /// Sends `request` through `send` and returns the reply, or `None` if sending fails.

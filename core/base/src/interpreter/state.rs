@@ -1,6 +1,7 @@
 //! The state of a script: its top-level variables, which a call changes entry by entry.
 //!
-//! Clones share their values until one of them is edited, so a checkpoint costs one copy, and a call none.
+//! Clones share their values until one of them is edited, so a checkpoint costs one copy, and a
+//! call none.
 
 use super::Datum;
 use crate::rng::{FNV_START, fnv};
@@ -13,7 +14,8 @@ pub struct State {
     variables: Arc<[Datum]>,
     /// Invariant: the sum of the variables' [`Datum::size`].
     size: u64,
-    /// Identifier of these values in a remote interpreter's cache; 0 for the script's initial state.
+    /// Identifier of these values in a remote interpreter's cache; 0 for the script's initial
+    /// state.
     pub(super) version: u64,
 }
 
@@ -77,7 +79,8 @@ impl State {
         })
     }
 
-    /// Applies an edit and returns the value that it replaced or removed. An edit with an invalid path changes nothing.
+    /// Applies an edit and returns the value that it replaced or removed. An edit with an invalid
+    /// path changes nothing.
     pub fn apply(&mut self, Edit { path, change }: Edit) -> Option<Datum> {
         let [Key::Index(variable), keys @ ..] = &path[..] else { return None };
         let variable = Arc::make_mut(&mut self.variables).get_mut(*variable)?;
@@ -137,7 +140,8 @@ impl Key {
 }
 
 impl Datum {
-    /// Returns the number of entries at all depths. Map entries count twice, and every 8 bytes of text count as 1.
+    /// Returns the number of entries at all depths. Map entries count twice, and every 8 bytes of
+    /// text count as 1.
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
@@ -150,11 +154,13 @@ impl Datum {
     }
 }
 
-/// The hash of a part of the state. An edit can change what a read saw only if their cells intersect.
+/// The hash of a part of the state. An edit can change what a read saw only if their cells
+/// intersect.
 ///
-/// Each path has 2 cells: its content, which changes with every edit at or below it, and its identity, which changes when it is
-/// replaced. A read sees the content of its path and the identities of that path's parents. A collision of hashes makes a
-/// result be computed again, and never keeps a stale one.
+/// Each path has 2 cells: its content, which changes with every edit at or below it, and its
+/// identity, which changes when it is replaced. A read sees the content of its path and the
+/// identities of that path's parents. A collision of hashes makes a result be computed again, and
+/// never keeps a stale one.
 pub type CellHash = u64;
 
 /// Returns the cells that a read of `path` depends on. The empty path reads the whole state.

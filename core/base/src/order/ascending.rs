@@ -1,6 +1,10 @@
-//! A map for short-lived keys that are mostly inserted in ascending order, such as request IDs and log indices.
+//! A map for short-lived keys that are mostly inserted in ascending order, such as request IDs and
+//! log indices.
 //!
-//! The map is a sorted queue. Removing an entry from the middle leaves a gap, which is closed when it reaches an end or when most slots are gaps. Inserting a key below the greatest shifts the later entries. For such keys the map is several times faster than a B-tree, and has a fraction of its code, which the web page must download for each entry type.
+//! The map is a sorted queue. Removing an entry from the middle leaves a gap, which is closed when
+//! it reaches an end or when most slots are gaps. Inserting a key below the greatest shifts the
+//! later entries. For such keys the map is several times faster than a B-tree, and has a fraction
+//! of its code, which the web page must download for each entry type.
 
 use super::SliceQueue;
 use std::hash::{Hash, Hasher};
@@ -11,7 +15,8 @@ pub struct AscendingMap<K, V> {
     /// Invariant: keys ascend, and neither end is a gap.
     slots: SliceQueue<(K, Option<V>)>,
     len: usize,
-    /// Index found by the last search, cached because one event looks up its key many times. It is only a hint, and atomic so that the map is `Sync`.
+    /// Index found by the last search, cached because one event looks up its key many times. It is
+    /// only a hint, and atomic so that the map is `Sync`.
     last_found: AtomicUsize,
 }
 

@@ -1,6 +1,8 @@
 //! A queue whose items form one contiguous slice.
 //!
-//! A ring buffer has to wrap every index, which doubles the cost of an access. Here the front advances through a vector, and the items are shifted back once most of the vector has been popped. That averages less than 1 move per item.
+//! A ring buffer has to wrap every index, which doubles the cost of an access. Here the front
+//! advances through a vector, and the items are shifted back once most of the vector has been
+//! popped. That averages less than 1 move per item.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -52,7 +54,8 @@ impl<T> SliceQueue<T> {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, item: T) {
-        // After the loop the compiler knows that there is spare capacity, and drops the check in `push`.
+        // After the loop the compiler knows that there is spare capacity, and drops the check in
+        // `push`.
         while self.items.len() == self.items.capacity() {
             self.compact_or_grow();
         }

@@ -1,4 +1,5 @@
-//! A 4-ary heap, which has half the depth of a binary one and keeps siblings on neighbouring cache lines.
+//! A 4-ary heap, which has half the depth of a binary one and keeps siblings on neighbouring cache
+//! lines.
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry<T> {
@@ -10,7 +11,8 @@ pub(super) struct Entry<T> {
 impl<T> Entry<T> {
     #[inline]
     pub fn is_before(&self, other: &Self) -> bool {
-        // A single 128-bit comparison avoids a branch, which would be unpredictable between siblings.
+        // A single 128-bit comparison avoids a branch, which would be unpredictable between
+        // siblings.
         let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.order);
         key(self) < key(other)
     }

@@ -5,7 +5,8 @@ use crate::clock::Duration;
 
 /// A view of [`Values`] that looks parameters up by key.
 ///
-/// A lookup scans the parameter list and does not allocate, so it is cheap enough for a constructor that runs once per node. Code that runs for every event should store the value instead.
+/// A lookup scans the parameter list and does not allocate, so it is cheap enough for a constructor
+/// that runs once per node. Code that runs for every event should store the value instead.
 ///
 /// # Panics
 /// The getters panic if no parameter has the key, or if the parameter is of another kind.
@@ -16,7 +17,8 @@ pub struct KeyedValues<'a> {
 }
 
 impl Values {
-    /// Returns a view that reads these values by key. `params` must be the parameters of the table entry that the values belong to.
+    /// Returns a view that reads these values by key. `params` must be the parameters of the table
+    /// entry that the values belong to.
     pub fn by_key<'a>(&'a self, params: &'a [Param]) -> KeyedValues<'a> {
         KeyedValues { params, values: self }
     }

@@ -16,7 +16,8 @@ pub struct Param {
 }
 
 impl Param {
-    /// Declares a duration parameter without an upper bound. `min` and `default` are in milliseconds.
+    /// Declares a duration parameter without an upper bound. `min` and `default` are in
+    /// milliseconds.
     #[doc(hidden)]
     pub const fn millis(key: &'static str, min: u64, default: u64, help: &'static str) -> Self {
         let min = Duration::from_millis(min);
@@ -183,7 +184,8 @@ impl Param {
 }
 
 impl Values {
-    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means that the constructor disagrees with its own table entry.
+    /// Returns the duration at `index`. Panics if the parameter is of another kind, which means
+    /// that the constructor disagrees with its own table entry.
     pub fn duration(&self, index: usize) -> Duration {
         match self.0[index] {
             Value::Duration(v) => v,

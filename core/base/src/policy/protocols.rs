@@ -1,4 +1,5 @@
-//! The methods of a policy that is a consensus protocol. An inherent `impl` must be in the crate that defines its type, so the family of protocols supplies them through a trait.
+//! The methods of a policy that is a consensus protocol. An inherent `impl` must be in the crate
+//! that defines its type, so the family of protocols supplies them through a trait.
 
 use super::{Family, Policy};
 
@@ -30,7 +31,8 @@ impl<F: Protocols> Policy<F> {
         F::mistake(self)
     }
 
-    /// Returns this protocol with the cluster size, timers and disk settings of `other` in place of its own defaults.
+    /// Returns this protocol with the cluster size, timers and disk settings of `other` in place of
+    /// its own defaults.
     #[must_use]
     pub fn with_settings_of(self, other: &Self) -> Self {
         F::with_settings_of(self, other)

@@ -1,4 +1,6 @@
-//! Deserialization of a policy, such as `fcfs` or `{round_robin: {quantum: 2s}}`. Unknown names, unknown parameters and values out of bounds are reported at their own source position, with what was expected.
+//! Deserialization of a policy, such as `fcfs` or `{round_robin: {quantum: 2s}}`. Unknown names,
+//! unknown parameters and values out of bounds are reported at their own source position, with what
+//! was expected.
 
 use super::script::{self, Script};
 use super::{Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
@@ -73,7 +75,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
 const LABELS: [&str; 8] =
     ["policy", "name", "type", "kind", "key", "algorithm", "protocol", "discipline"];
 
-/// Returns a "did you mean" hint for the unknown policy key `word`. It suggests a similar key or, if `word` is a parameter name or one of `LABELS`, shows the syntax of a policy with parameters.
+/// Returns a "did you mean" hint for the unknown policy key `word`. It suggests a similar key or,
+/// if `word` is a parameter name or one of `LABELS`, shows the syntax of a policy with parameters.
 fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
     let typo_hint = hint(word, valid_keys);
     if !typo_hint.is_empty() {
@@ -124,7 +127,8 @@ struct Params<F: Family>(Policy<F>);
 
 impl<'de, F: Family> DeserializeSeed<'de> for Params<F> {
     type Value = Policy<F>;
-    /// Deserializes the parameters, or a script. A script is compiled here, so its errors have a source position wherever a policy can appear.
+    /// Deserializes the parameters, or a script. A script is compiled here, so its errors have a
+    /// source position wherever a policy can appear.
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Policy<F>, D::Error> {
         let Some(scripted) = F::SCRIPTED.filter(|_| self.0.script.is_some()) else {
             return deserializer.deserialize_any(self);
@@ -167,7 +171,8 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamKey<'_, F> {
     }
 }
 
-/// A deserializer of the value of the parameter at `position`, which reports an invalid value at its own source position.
+/// A deserializer of the value of the parameter at `position`, which reports an invalid value at
+/// its own source position.
 struct ParamValue<'p, F: Family> {
     policy: &'p Policy<F>,
     position: usize,
@@ -185,7 +190,8 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
             ParamKind::Choice { options, .. } => {
                 let text = String::deserialize(deserializer)?;
                 let position = options.iter().position(|option| *option == text);
-                // An unknown option gets an index out of range, so the check below rejects it and lists the options.
+                // An unknown option gets an index out of range, so the check below rejects it and
+                // lists the options.
                 Ok(Value::Choice(position.unwrap_or(options.len())))
             }
             ParamKind::Durations { .. } => {

@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 /// The key of every scripted policy.
 pub const KEY: &str = "script";
-/// The index of every scripted policy. Traces hash it, so it is fixed at a value that no table will reach.
+/// The index of every scripted policy. Traces hash it, so it is fixed at a value that no table will
+/// reach.
 pub const INDEX: usize = 255;
 
 /// A policy family's support for scripts.
@@ -18,7 +19,8 @@ pub const INDEX: usize = 255;
 pub struct ScriptSupport<T: ?Sized> {
     /// Description of the scripted policy, in the form of a table entry. Its `build` is not called.
     pub entry: Entry<T>,
-    /// A function that compiles a script and checks that it defines the function required by the family.
+    /// A function that compiles a script and checks that it defines the function required by the
+    /// family.
     pub check: fn(&Script) -> Result<(), Fault>,
     /// The constructor of the policy.
     pub build: fn(&Script) -> Box<T>,
@@ -44,7 +46,8 @@ pub struct Script {
 pub(crate) struct ScriptSpec {
     /// Source text, which defines the function of the policy's family.
     source: String,
-    /// Values of the parameters that the script declares with `param`. Default: the declared defaults.
+    /// Values of the parameters that the script declares with `param`. Default: the declared
+    /// defaults.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     params: BTreeMap<String, f64>,
 }
@@ -73,7 +76,8 @@ impl Script {
         &self.params
     }
 
-    /// Returns a copy that has a run's class and tenant names. Policies receive IDs, but scripts see names.
+    /// Returns a copy that has a run's class and tenant names. Policies receive IDs, but scripts
+    /// see names.
     #[doc(hidden)]
     #[must_use]
     pub fn with_names(&self, classes: &[String], tenants: &[String]) -> Self {

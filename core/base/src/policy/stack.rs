@@ -9,7 +9,8 @@ use std::fmt;
 /// Maximum number of policies in a stack.
 pub const STACK_MAX: usize = 16;
 
-/// A list of policies that are consulted in order. A scenario file may give one policy, a list, or `none`.
+/// A list of policies that are consulted in order. A scenario file may give one policy, a list, or
+/// `none`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stack<F: Family>(pub Vec<Policy<F>>);
 

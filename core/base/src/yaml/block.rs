@@ -1,6 +1,9 @@
 //! A fast path for machine-written block-style YAML, with one `key: value` or `- item` per line.
 //!
-//! Recursive descent over lines gives the same tree as the full parser, several times as fast. A string that has escapes or spans lines is passed to the full parser on its own. On anything else (anchors, tags, flow style, comments, a syntax error, an exceeded limit) the fast path gives up, so it has no errors of its own.
+//! Recursive descent over lines gives the same tree as the full parser, several times as fast. A
+//! string that has escapes or spans lines is passed to the full parser on its own. On anything else
+//! (anchors, tags, flow style, comments, a syntax error, an exceeded limit) the fast path gives up,
+//! so it has no errors of its own.
 
 use super::{DEPTH_MAX, KEYS_MAX, Mark, Node, Pair, VALUES_MAX, Value, documents, plain_scalar};
 use std::borrow::Cow;
@@ -8,7 +11,8 @@ use std::borrow::Cow;
 /// Maximum key length in the YAML specification.
 const KEY_BYTES_MAX: usize = 1_024;
 
-/// Returns the same result as [`documents`] for maps in simple block style, and `None` for any other text.
+/// Returns the same result as [`documents`] for maps in simple block style, and `None` for any
+/// other text.
 pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
     let mut lines = Lines { text, ..Lines::default() };
     let mut documents = Vec::new();
@@ -33,7 +37,8 @@ struct Lines<'a> {
     start: usize,
     /// Byte offset of the next line.
     next: usize,
-    /// The rest of the current line, which starts at `mark`. At the end of the text it is empty, and the column is 0.
+    /// The rest of the current line, which starts at `mark`. At the end of the text it is empty,
+    /// and the column is 0.
     unread: &'a str,
     mark: Mark,
     values: u32,
@@ -96,7 +101,8 @@ impl<'a> Lines<'a> {
             self.skip(1);
             let text = self.unread;
             let item_mark = self.mark;
-            // The full parser positions a list that is not indented below its key after the first dash.
+            // The full parser positions a list that is not indented below its key after the first
+            // dash.
             if items.is_empty() && column == parent.column {
                 mark = item_mark;
             }
@@ -114,7 +120,8 @@ impl<'a> Lines<'a> {
         self.counted(Node { mark, value: Value::List(items) })
     }
 
-    /// Parses the string value of the entry at offset `start` with the full parser. Together with the lines nested under its key, an entry is a valid document.
+    /// Parses the string value of the entry at offset `start` with the full parser. Together with
+    /// the lines nested under its key, an entry is a valid document.
     fn parsed_text(&mut self, start: usize, key: Mark) -> Option<Node<'a>> {
         while self.mark.column > key.column {
             self.advance();
@@ -238,7 +245,8 @@ ready: true
 last:
 ";
 
-    /// Asserts that the fast path agrees with the full parser. Returns `false` if the fast path gives up.
+    /// Asserts that the fast path agrees with the full parser. Returns `false` if the fast path
+    /// gives up.
     fn check_fast_path(text: &str) -> bool {
         let Some(fast) = block_documents(text) else { return false };
         assert_eq!(format!("Ok({fast:?})"), format!("{:?}", documents(text)), "{text:?}");

@@ -1,6 +1,7 @@
 //! Deserialization of serde types from a [`Node`], with a source position for every error.
 //!
-//! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them for users, as "a number" and "a map".
+//! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them
+//! for users, as "a number" and "a map".
 
 use crate::hint::{hint, short};
 use crate::yaml::{self, Mark, Node, Pair, ReadError, Value};
@@ -10,7 +11,8 @@ use std::fmt::Display;
 
 /// A serde deserializer for one node of the tree.
 ///
-/// The typed methods do not forward to `deserialize_any`. A struct is therefore always a map and never a list, and the wasm binary has no code for cases such as reading a number from a map.
+/// The typed methods do not forward to `deserialize_any`. A struct is therefore always a map and
+/// never a list, and the wasm binary has no code for cases such as reading a number from a map.
 pub struct Reader<'n, 'a>(pub &'n Node<'a>);
 
 impl Reader<'_, '_> {

@@ -5,7 +5,8 @@ use super::de::unknown_message;
 use crate::hint::short;
 use std::fmt;
 
-/// An error from reading YAML. As it propagates, its path grows, and its position is set once. It is boxed because every deserializer returns it and errors are rare.
+/// An error from reading YAML. As it propagates, its path grows, and its position is set once. It
+/// is boxed because every deserializer returns it and errors are rare.
 #[derive(Clone, Debug)]
 pub struct ReadError(Box<Details>);
 

@@ -1,4 +1,5 @@
-//! Admission of a snapshot's pods. The importer's admission rules run first; claims and host ports are then modelled as node resources.
+//! Admission of a snapshot's pods. The importer's admission rules run first; claims and host ports
+//! are then modelled as node resources.
 
 use super::draft::PodDraft;
 use super::pod::{Spec, controller};
@@ -16,7 +17,8 @@ use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::spec::{HOST_PORT_CAPACITY, PORT_PREFIX};
 use switchyard_import::kubernetes::value::to_read_error;
 
-/// Maximum total number of resources, host ports and volume topologies. The scheduler stores each of them for every node.
+/// Maximum total number of resources, host ports and volume topologies. The scheduler stores each
+/// of them for every node.
 const RESOURCES_MAX: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
@@ -104,7 +106,8 @@ impl Admission {
         }
     }
 
-    /// Adds the host ports and volumes that pods have requested to the allocatable resources of `node`.
+    /// Adds the host ports and volumes that pods have requested to the allocatable resources of
+    /// `node`.
     pub fn add_ports_and_volumes(&self, node: &mut Node) {
         let ports = self.resources.iter().filter(|name| name.starts_with(PORT_PREFIX));
         node.allocatable.extend(ports.map(|port| (port.clone(), HOST_PORT_CAPACITY)));

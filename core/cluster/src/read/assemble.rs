@@ -1,4 +1,5 @@
-//! Assembly of a snapshot: binds pods to their nodes and links them to workloads, disruption budgets and quotas.
+//! Assembly of a snapshot: binds pods to their nodes and links them to workloads, disruption
+//! budgets and quotas.
 
 use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
@@ -50,7 +51,8 @@ struct Assembly {
     /// Number of pods whose nodes are missing from the input files.
     orphan_count: usize,
     scoped_quotas: usize,
-    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The pod's name and startup time are cleared.
+    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The pod's name and
+    /// startup time are cleared.
     admitted: [Option<(Spec, Pod)>; 2],
 }
 
@@ -219,10 +221,12 @@ impl Assembly {
         })
     }
 
-    /// Admits `spec`, reusing the previous result if the spec is the same. Replicas are adjacent in a dump, so most hit the cache.
+    /// Admits `spec`, reusing the previous result if the spec is the same. Replicas are adjacent in
+    /// a dump, so most hit the cache.
     fn admit(&mut self, mut spec: Spec, stage: PodStage) -> Result<Pod, ReadError> {
         let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
-        // Admission of claims and runtime classes depends on the pods admitted earlier, so it cannot be cached.
+        // Admission of claims and runtime classes depends on the pods admitted earlier, so it
+        // cannot be cached.
         if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }
@@ -238,7 +242,8 @@ impl Assembly {
         Ok(Pod { name, startup_seconds, ..pod.clone() })
     }
 
-    /// Adds a workload that has no pods. Every workload's template is also admitted once here, so that an error gets its position in the file.
+    /// Adds a workload that has no pods. Every workload's template is also admitted once here, so
+    /// that an error gets its position in the file.
     fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
         let key = object.key()?;
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {

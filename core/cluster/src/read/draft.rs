@@ -1,4 +1,5 @@
-//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota charges for claims.
+//! A pod between admission and scheduling: default spread constraints, scheduling gates, and quota
+//! charges for claims.
 
 use super::pod::Spec;
 use crate::node::{HOSTNAME, ZONES};
@@ -32,7 +33,8 @@ impl PodDraft<'_> {
         self.facts.unchecked.push(format!("{kind} {name}").trim_end().to_owned());
     }
 
-    /// Adds the scheduler's default spread constraints to a ReplicaSet or StatefulSet pod that specifies none. The pod's labels substitute for its owner's selector.
+    /// Adds the scheduler's default spread constraints to a ReplicaSet or StatefulSet pod that
+    /// specifies none. The pod's labels substitute for its owner's selector.
     pub fn add_default_spread(&mut self) {
         let is_spread = ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"]
             .contains(&&*self.spec.owner_kind);
@@ -60,7 +62,9 @@ impl PodDraft<'_> {
             vec![spread_by(HOSTNAME, DEFAULT_NODE_SKEW), spread_by(ZONES[0], DEFAULT_ZONE_SKEW)];
     }
 
-    /// Returns the reason why a scheduling gate or another scheduler holds an existing pod. Their effect on a new pod is unknown, so they are only recorded as unchecked, as is Pod Security Admission.
+    /// Returns the reason why a scheduling gate or another scheduler holds an existing pod. Their
+    /// effect on a new pod is unknown, so they are only recorded as unchecked, as is Pod Security
+    /// Admission.
     pub fn external_hold(&mut self, cluster: &Cluster) -> Option<Sentence> {
         let spec = self.spec;
         if self.stage == PodStage::Existing {

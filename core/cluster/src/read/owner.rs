@@ -1,6 +1,8 @@
-//! Pod owners such as Deployments and StatefulSets: the pod that each creates when scaling up, and when replacing a deleted pod.
+//! Pod owners such as Deployments and StatefulSets: the pod that each creates when scaling up, and
+//! when replacing a deleted pod.
 //!
-//! An existing pod includes what webhooks add to the template, so it is a better model for new pods, provided that it was created from the current template.
+//! An existing pod includes what webhooks add to the template, so it is a better model for new
+//! pods, provided that it was created from the current template.
 
 use super::pod::Spec;
 use super::rules::int_or_percent;
@@ -13,7 +15,8 @@ use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::value::{at, condition, is_condition_true, number_at, text_at};
 use switchyard_import::tree::{read, whole_number};
 
-/// The rollout progress in a workload's status, which shows whether its pods use the current template.
+/// The rollout progress in a workload's status, which shows whether its pods use the current
+/// template.
 #[derive(Clone, Debug, Default)]
 enum Progress {
     /// No usable status: pods have to be compared with the template.
@@ -104,7 +107,8 @@ impl Owner {
         }
     }
 
-    /// Returns the spec of one additional replica, or `None` if there is neither a template nor an existing pod.
+    /// Returns the spec of one additional replica, or `None` if there is neither a template nor an
+    /// existing pod.
     pub fn next_spec(&self, newest: Option<&ModelPod>, ordinal: Option<u32>) -> Option<Spec> {
         let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
             return Some(self.with_claims(
@@ -144,7 +148,8 @@ impl Owner {
         }
     }
 
-    /// Copies a pod's spec without the node that the scheduler chose. A node named by the template is kept.
+    /// Copies a pod's spec without the node that the scheduler chose. A node named by the template
+    /// is kept.
     fn copy(&self, pod: &Spec) -> Spec {
         let mut copy = pod.clone();
         copy.pod.node_name =
@@ -172,7 +177,8 @@ pub struct ModelPod {
     pub is_edited: bool,
 }
 
-/// Returns the spec for a template revision that has no pod yet. Containers found only in the `older` pod are recorded as unchecked, because a webhook may inject them again.
+/// Returns the spec for a template revision that has no pod yet. Containers found only in the
+/// `older` pod are recorded as unchecked, because a webhook may inject them again.
 fn new_revision_spec(template: &Spec, older: Option<&Spec>) -> Spec {
     let mut spec = template.clone();
     if spec.owner_kind == "Deployment" {

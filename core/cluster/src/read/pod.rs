@@ -1,4 +1,5 @@
-//! The pod fields that the analysis needs beyond [`PodSpec`]: claims, scheduling gates, timings and status.
+//! The pod fields that the analysis needs beyond [`PodSpec`]: claims, scheduling gates, timings and
+//! status.
 
 use super::shape::{DO_NOT_DISRUPT, SAFE_TO_EVICT};
 use super::storage::MountedClaim;
@@ -13,9 +14,11 @@ use switchyard_import::kubernetes::value::{
 };
 use switchyard_import::tree::{read, required};
 
-/// Assumed seconds from binding to readiness when the input files do not show them. A readiness probe's initial delay is added.
+/// Assumed seconds from binding to readiness when the input files do not show them. A readiness
+/// probe's initial delay is added.
 const STARTUP_DEFAULT: u32 = 10;
-/// Maximum plausible startup time, in seconds. A pod that became ready later than this is assumed to have been ready before.
+/// Maximum plausible startup time, in seconds. A pod that became ready later than this is assumed
+/// to have been ready before.
 const STARTUP_MAX: i64 = 900;
 /// The Kubernetes default for `terminationGracePeriodSeconds`.
 const GRACE_SECONDS_DEFAULT: u32 = 30;
@@ -40,7 +43,8 @@ pub struct Spec {
 }
 
 impl Spec {
-    /// Reads the spec of a Pod, or the pod template of a workload. Returns `None` for other objects.
+    /// Reads the spec of a Pod, or the pod template of a workload. Returns `None` for other
+    /// objects.
     pub fn from_object(object: &Object) -> Result<Option<Self>, ReadError> {
         if object.kind == "Pod" {
             let owner = object.owner()?.map_or_else(|| object.kind.clone(), |owner| owner.kind);
@@ -56,7 +60,8 @@ impl Spec {
         let name = object.name()?;
         let mut pod = PodSpec::read(node, object.namespace()?, &mut Err)?;
         if controller(&owner_kind) == Controller::Daemon && pod.node_name.is_some() {
-            // Each daemon pod's affinity names its own node, which would give every pod a separate template.
+            // Each daemon pod's affinity names its own node, which would give every pod a separate
+            // template.
             pod.template.node_affinity = NodeAffinity::default();
         }
         required(node, "spec", |spec| {

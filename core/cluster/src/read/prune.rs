@@ -1,4 +1,5 @@
-//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of the parsing time.
+//! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of
+//! the parsing time.
 
 use super::shape::{OBJECT, Shape};
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
@@ -10,7 +11,8 @@ use switchyard_base::yaml::{Mark, Node, Pair, Value};
 /// Maximum number of values to keep from a JSON text.
 const VALUES_MAX: u32 = 16_000_000;
 
-/// Blanks the lines of unused fields in kubectl's block-style YAML, so that errors keep their line numbers. Returns `None` if `text` does not begin in that style.
+/// Blanks the lines of unused fields in kubectl's block-style YAML, so that errors keep their line
+/// numbers. Returns `None` if `text` does not begin in that style.
 pub fn yaml(text: &str) -> Option<String> {
     text.lines()
         .find(|line| !line.trim().is_empty() && !line.starts_with(['#', '-']))?
@@ -63,7 +65,8 @@ fn plain_key(entry: &str) -> Option<(&str, &str)> {
     (rest.is_empty() || rest.starts_with(' ')).then_some((&entry[..end], rest))
 }
 
-/// Parses JSON documents, skipping unused fields and recording no positions. Returns `None` if `text` is not JSON or exceeds `VALUES_MAX`.
+/// Parses JSON documents, skipping unused fields and recording no positions. Returns `None` if
+/// `text` is not JSON or exceeds `VALUES_MAX`.
 pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
     let mut parser = serde_json::Deserializer::from_str(text);
     let mut documents = Vec::new();

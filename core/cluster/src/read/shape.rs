@@ -1,4 +1,5 @@
-//! The schema of the Kubernetes fields that the analysis uses. All other fields are skipped in large files, and are never included in a shared cluster.
+//! The schema of the Kubernetes fields that the analysis uses. All other fields are skipped in
+//! large files, and are never included in a shared cluster.
 
 use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
 use switchyard_import::kubernetes::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
@@ -43,7 +44,8 @@ pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
-/// The shape of an object of any kind, or of a list of objects. All kinds share one shape, because `kind` may be the last field in the text.
+/// The shape of an object of any kind, or of a list of objects. All kinds share one shape, because
+/// `kind` may be the last field in the text.
 pub static OBJECT: Shape = Fields(&[
     ("apiVersion", &Plain),
     ("kind", &Plain),

@@ -1,6 +1,8 @@
-//! Recomputes the statuses of disruption budgets and quotas, and reconciles the model with the statuses that the cluster reports.
+//! Recomputes the statuses of disruption budgets and quotas, and reconciles the model with the
+//! statuses that the cluster reports.
 //!
-//! If the cluster reports an obstacle that the rest of the input does not explain, the cluster is trusted: its message becomes the `hold_reason` of the affected pods.
+//! If the cluster reports an obstacle that the rest of the input does not explain, the cluster is
+//! trusted: its message becomes the `hold_reason` of the affected pods.
 
 use crate::budget::Budget;
 use crate::detail::Detail;
@@ -64,7 +66,8 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
     budgets.iter_mut().for_each(Budget::apply_status);
 }
 
-/// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that quotas have yet to admit.
+/// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that
+/// quotas have yet to admit.
 pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     let Snapshot { pods, quotas, .. } = snapshot;
     let existing =
@@ -86,7 +89,8 @@ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     }
 }
 
-/// Sets a hold reason on the `rejected` pods (`PodScheduled=False`) that would fit according to the input files.
+/// Sets a hold reason on the `rejected` pods (`PodScheduled=False`) that would fit according to the
+/// input files.
 pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
     let feasible_count =
         |snapshot: &Snapshot, template| snapshot.scheduler.feasible_nodes(template).count();
@@ -126,7 +130,8 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
     }
 }
 
-/// Adds a placeholder pod for the replicas that a workload fails to create. Returns `false`, adding nothing, if no reason for the failure is known.
+/// Adds a placeholder pod for the replicas that a workload fails to create. Returns `false`, adding
+/// nothing, if no reason for the failure is known.
 pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);

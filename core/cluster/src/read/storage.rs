@@ -1,7 +1,8 @@
-//! Claims, volumes and storage classes: whether a claim holds its pod back, and to which nodes it ties it.
+//! Claims, volumes and storage classes: whether a claim holds its pod back, and to which nodes it
+//! ties it.
 //!
-//! The rules are those of the scheduler's plugins VolumeBinding, VolumeZone and VolumeRestrictions. Limits on attached volumes
-//! and storage capacity are left out.
+//! The rules are those of the scheduler's plugins VolumeBinding, VolumeZone and VolumeRestrictions.
+//! Limits on attached volumes and storage capacity are left out.
 
 mod objects;
 
@@ -20,7 +21,8 @@ use switchyard_base::yaml::ReadError;
 use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::Object;
 
-/// The sources from which a claim can get a volume. Each entry has node terms, of which a node must match one, and the number of volumes available on such a node.
+/// The sources from which a claim can get a volume. Each entry has node terms, of which a node must
+/// match one, and the number of volumes available on such a node.
 type VolumeSource = Vec<(Vec<NodeTerm>, i64)>;
 
 #[derive(Clone, Debug, Default)]
@@ -29,9 +31,11 @@ pub struct Storage {
     claims: BTreeMap<String, Claim>,
     volumes: BTreeMap<String, Volume>,
     classes: Vec<StorageClass>,
-    /// The volume sources that are modelled as node resources. Each resource is named after its index in this list.
+    /// The volume sources that are modelled as node resources. Each resource is named after its
+    /// index in this list.
     sources: Vec<VolumeSource>,
-    /// Whether any claim is ReadWriteOncePod. If so, all nodes form one domain of the topology [`VOLUME`].
+    /// Whether any claim is ReadWriteOncePod. If so, all nodes form one domain of the topology
+    /// [`VOLUME`].
     has_exclusive: bool,
     /// Claims that pods name, whose volumes are not in the files.
     pub unknown_claims: BTreeSet<String>,
@@ -60,12 +64,14 @@ impl Storage {
         self.claims.contains_key(&format!("{namespace}/{name}"))
     }
 
-    /// Returns whether storage drivers may impose limits: there are claims, and some class can provision volumes.
+    /// Returns whether storage drivers may impose limits: there are claims, and some class can
+    /// provision volumes.
     pub fn has_drivers(&self) -> bool {
         !self.claims.is_empty() && self.classes.iter().any(|class| class.can_provision)
     }
 
-    /// Restricts `pod` to the nodes on which the claim has or can get a volume. Returns a reason if the claim holds the pod back.
+    /// Restricts `pod` to the nodes on which the claim has or can get a volume. Returns a reason if
+    /// the claim holds the pod back.
     pub fn mount(
         &mut self,
         cluster: &Cluster,
@@ -132,7 +138,8 @@ impl Storage {
         claim.class.as_deref().unwrap_or_else(default)
     }
 
-    /// Binds a claim that has no volume, either to a suitable free volume or by provisioning. Returns a reason if the claim holds the pod back.
+    /// Binds a claim that has no volume, either to a suitable free volume or by provisioning.
+    /// Returns a reason if the claim holds the pod back.
     fn bind(
         &mut self,
         cluster: &Cluster,
@@ -156,7 +163,8 @@ impl Storage {
             mounted,
         );
         if !class.is_some_and(|class| class.waits_for_consumer) {
-            // The volume controller binds the claim before scheduling, and the volume's location cannot be predicted.
+            // The volume controller binds the claim before scheduling, and the volume's location
+            // cannot be predicted.
             let unbound = Phrase::ClaimUnbound.with(&[name]);
             return match class {
                 _ if !claim.exists && !source.is_empty() => {
@@ -225,7 +233,8 @@ impl Storage {
     ) {
         let existing_index = self.sources.iter().position(|existing| *existing == source);
         let mut nodes = cluster.nodes().filter(|(_, node)| volume_count(&source, node) > 0);
-        // Local volumes would need one resource per node, so pin the pod by node name instead. Unlike a node affinity, a node name does not change the domains of spread constraints.
+        // Local volumes would need one resource per node, so pin the pod by node name instead.
+        // Unlike a node affinity, a node name does not change the domains of spread constraints.
         if existing_index.is_none()
             && let (Some((_, only_node)), None) = (nodes.next(), nodes.next())
             && pod.template.node_name.is_none()

@@ -44,7 +44,8 @@ impl WorkloadBuilder {
         replacement
     }
 
-    /// Builds the workload, which must be the next one added to `snapshot`. Its future pods are named after the workload.
+    /// Builds the workload, which must be the next one added to `snapshot`. Its future pods are
+    /// named after the workload.
     pub fn build(&self, snapshot: &mut Snapshot) -> Result<Workload, ReadError> {
         let Self { key, owner, .. } = self;
         let mut future_pods = Vec::new();

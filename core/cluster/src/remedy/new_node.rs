@@ -11,7 +11,8 @@ use switchyard_algorithms::kube::{Effect, NodeId, Quantities, Reason};
 use switchyard_base::order;
 
 impl<'a> Trial<'a> {
-    /// Suggests adding a copy of an existing node, with its daemon pods: the smallest node that is large enough, or else an enlarged one.
+    /// Suggests adding a copy of an existing node, with its daemon pods: the smallest node that is
+    /// large enough, or else an enlarged one.
     pub(super) fn add_node(&self) -> Option<Remedy> {
         let snapshot = self.snapshot;
         let mut seen = BTreeSet::new();

@@ -1,4 +1,6 @@
-//! The scheduling queue, ordered by priority and age. Pods that found no node are parked until an event that may help them, as with kube-scheduler's queueing hints. Retrying all pods after every event would cost O(events × pods × nodes).
+//! The scheduling queue, ordered by priority and age. Pods that found no node are parked until an
+//! event that may help them, as with kube-scheduler's queueing hints. Retrying all pods after every
+//! event would cost O(events × pods × nodes).
 
 use crate::node;
 use std::cmp::Reverse;
@@ -7,14 +9,17 @@ use switchyard_algorithms::kube::{
     Cluster, NodeId, PodTemplate, Selector, TemplateId, WhenUnsatisfiable,
 };
 
-/// The pods that wait for a node. Pods with the same template fail for the same reasons, so each template has one FIFO queue.
+/// The pods that wait for a node. Pods with the same template fail for the same reasons, so each
+/// template has one FIFO queue.
 #[derive(Default)]
 pub struct Queue {
     by_template: BTreeMap<TemplateId, VecDeque<usize>>,
-    /// The first pod of each per-template queue that is due to be tried. Invariant: a non-empty queue is active, parked, or being tried.
+    /// The first pod of each per-template queue that is due to be tried. Invariant: a non-empty
+    /// queue is active, parked, or being tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
     parked: BTreeSet<TemplateId>,
-    /// Whether a pod that tolerates a cordon has ever been parked. Until then, capacity freed by a drain wakes no pod.
+    /// Whether a pod that tolerates a cordon has ever been parked. Until then, capacity freed by a
+    /// drain wakes no pod.
     awaits_cordoned: bool,
 }
 
@@ -27,7 +32,8 @@ impl Queue {
         }
     }
 
-    /// Returns the next pod to try. The caller must then call [`Self::pop_scheduled`] or [`Self::park`].
+    /// Returns the next pod to try. The caller must then call [`Self::pop_scheduled`] or
+    /// [`Self::park`].
     pub fn next(&mut self) -> Option<(TemplateId, usize)> {
         self.active.pop().map(|(_, Reverse(pod), template)| (template, pod))
     }
@@ -46,7 +52,8 @@ impl Queue {
         self.by_template.iter()
     }
 
-    /// Handles the arrival or departure of a pod: wakes the parked pods whose constraints select it, or that its constraints select.
+    /// Handles the arrival or departure of a pod: wakes the parked pods whose constraints select
+    /// it, or that its constraints select.
     pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
         let selects = |subject: &PodTemplate, other: &PodTemplate| {
@@ -76,7 +83,8 @@ impl Queue {
         });
     }
 
-    /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints, because their domains change.
+    /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints,
+    /// because their domains change.
     pub fn on_taints(&mut self, cluster: &Cluster) {
         self.wake(cluster, &|_, pod| {
             pod.spread.iter().any(|constraint| {

@@ -1,6 +1,9 @@
 //! Simulation of a cluster's controllers and scheduler, in whole seconds, until no events remain.
 //!
-//! A deleted pod holds its resources and its quota for its whole grace period. Its replacement takes as long to become ready as the original did. Controllers and the scheduler take no time. Every run terminates, because a drain evicts each pod once and a chain of preemptions has strictly decreasing priorities.
+//! A deleted pod holds its resources and its quota for its whole grace period. Its replacement
+//! takes as long to become ready as the original did. Controllers and the scheduler take no time.
+//! Every run terminates, because a drain evicts each pod once and a chain of preemptions has
+//! strictly decreasing priorities.
 
 mod changes;
 mod evictions;
@@ -22,7 +25,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 use switchyard_algorithms::kube::{NodeId, Profile, Sampling, Scheduler, TemplateId};
 
-/// Maximum cluster size at which all nodes are scored. Larger clusters are sampled as in kube-scheduler, because scoring every node for every moved pod takes quadratic time.
+/// Maximum cluster size at which all nodes are scored. Larger clusters are sampled as in
+/// kube-scheduler, because scoring every node for every moved pod takes quadratic time.
 const UNSAMPLED_NODES_MAX: usize = 1_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -45,7 +49,8 @@ struct TrackedPod {
     gone_at: u64,
     /// The index of the replacement that the controller creates once this pod is gone.
     successor: Option<usize>,
-    /// Whether the pod's node is unreachable, so that no kubelet starts the pod or confirms its termination.
+    /// Whether the pod's node is unreachable, so that no kubelet starts the pod or confirms its
+    /// termination.
     is_unreachable: bool,
 }
 
@@ -65,7 +70,8 @@ pub struct Run<'a> {
     evictions: Evictions,
     /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
     uncreated: Vec<usize>,
-    /// The ordinals without a ready pod in each `OrderedReady` workload, mapped to the index of their latest pod.
+    /// The ordinals without a ready pod in each `OrderedReady` workload, mapped to the index of
+    /// their latest pod.
     unready: Vec<BTreeMap<u32, usize>>,
     /// The nodes that are being drained.
     draining: Vec<NodeId>,
@@ -321,7 +327,8 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Deletes the pods that the given pod preempts. Returns the chosen node and the time at which all victims are gone.
+    /// Deletes the pods that the given pod preempts. Returns the chosen node and the time at which
+    /// all victims are gone.
     fn preempt(&mut self, pod_index: usize) -> Option<(NodeId, u64)> {
         let pod = &self.pods[pod_index].pod;
         if self.scheduler.cluster().pod_template(pod.template).priority <= self.priority_min {
@@ -341,7 +348,8 @@ impl<'a> Run<'a> {
         Some((preemption.node, start_time))
     }
 
-    /// Binds a pod that starts at `start_time`. A pod that waits for preemption victims reserves its resources immediately, as a nominated pod does.
+    /// Binds a pod that starts at `start_time`. A pod that waits for preemption victims reserves
+    /// its resources immediately, as a nominated pod does.
     fn bind(&mut self, pod_index: usize, node: NodeId, start_time: u64) {
         let TrackedPod { pod, from, note, .. } = &mut self.pods[pod_index];
         let id = self

@@ -1,6 +1,8 @@
-//! Tests of queries on a Kubernetes cluster dump. This file has the object builders, and the submodules have the tests.
+//! Tests of queries on a Kubernetes cluster dump. This file has the object builders, and the
+//! submodules have the tests.
 //!
-//! Unless a test specifies otherwise, a pod takes 10 s to become ready and 30 s to terminate, and ties go to the first node.
+//! Unless a test specifies otherwise, a pod takes 10 s to become ready and 30 s to terminate, and
+//! ties go to the first node.
 
 mod reading;
 mod rules;
@@ -77,7 +79,8 @@ fn node(name: &str, cores: u64, gibibytes: u64) -> Value {
     )
 }
 
-/// Builds a pod. For example, `web-1` belongs to the ReplicaSet `web` and has the label `app: web`. The pod is pending if `node_name` is empty.
+/// Builds a pod. For example, `web-1` belongs to the ReplicaSet `web` and has the label `app: web`.
+/// The pod is pending if `node_name` is empty.
 fn pod(name: &str, node_name: &str, millicores: u64, mebibytes: u64) -> Value {
     let app = name.split('-').next().unwrap();
     let requests = json!({"cpu": format!("{millicores}m"), "memory": format!("{mebibytes}Mi")});

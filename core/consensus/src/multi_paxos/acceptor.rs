@@ -5,7 +5,8 @@ use crate::{Ballot, Entries, Index, Outbox, Role, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is higher. Returns `false` if the ballot is refused.
+    /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is
+    /// higher. Returns `false` if the ballot is refused.
     #[inline]
     pub(super) fn admit(
         &mut self,

@@ -1,7 +1,8 @@
 //! An acceptor's state: one promise, and a sequence of Paxos instances that may have holes.
 //!
-//! Instances that are accepted together are stored as one run, which shares its values with the message, and has one ballot
-//! and one set of acceptors. A run is split when only a part of it changes.
+//! Instances that are accepted together are stored as one run, which shares its values with the
+//! message, and has one ballot and one set of acceptors. A run is split when only a part of it
+//! changes.
 
 use crate::{Ballot, Checkpoint, Entries, Entry, Index, ReplicaSet, Value};
 use std::hash::{Hash, Hasher};
@@ -18,7 +19,8 @@ pub struct Instance<'a, C> {
     pub ballot: Ballot,
     /// Whether the value is known to be chosen. Not persisted.
     pub chosen: bool,
-    /// The other replicas that have accepted the value. Tracked only by the ballot's leader, and not persisted.
+    /// The other replicas that have accepted the value. Tracked only by the ballot's leader, and
+    /// not persisted.
     pub acceptors: ReplicaSet,
 }
 
@@ -26,7 +28,8 @@ pub struct Instance<'a, C> {
 #[derive(Clone, Debug)]
 pub(super) struct Run<C> {
     first: Index,
-    /// The index of the last instance. Invariant: `first <= last`, and `entries` has one entry per instance.
+    /// The index of the last instance. Invariant: `first <= last`, and `entries` has one entry per
+    /// instance.
     pub last: Index,
     entries: Entries<C>,
     pub ballot: Ballot,
@@ -54,7 +57,8 @@ pub struct Storage<C, S> {
     #[doc(hidden)]
     pub promised: Ballot,
     pub(super) checkpoint: Option<Checkpoint<S>>,
-    /// The instances that have a value. Invariant: the runs ascend, do not overlap, and lie after the checkpoint.
+    /// The instances that have a value. Invariant: the runs ascend, do not overlap, and lie after
+    /// the checkpoint.
     runs: Vec<Run<C>>,
 }
 
@@ -114,7 +118,8 @@ impl<C: Value, S: Value> Storage<C, S> {
         }
     }
 
-    /// Returns the run that begins at `first` and ends at or before `last`, splitting a longer run if necessary. Returns `None` if `first` is a hole.
+    /// Returns the run that begins at `first` and ends at or before `last`, splitting a longer run
+    /// if necessary. Returns `None` if `first` is a hole.
     #[inline]
     pub(super) fn run_mut(&mut self, first: Index, last: Index) -> Option<&mut Run<C>> {
         let run_index = self.split_before(first);
@@ -135,7 +140,8 @@ impl<C: Value, S: Value> Storage<C, S> {
             .for_each(|(offset, entry)| self.accept_one(ballot, first.plus(offset), entry));
     }
 
-    /// Accepts `entry` at `index`. A value known to be chosen is kept, because a ballot with another value cannot reach a majority.
+    /// Accepts `entry` at `index`. A value known to be chosen is kept, because a ballot with
+    /// another value cannot reach a majority.
     fn accept_one(&mut self, ballot: Ballot, index: Index, entry: &Entry<C>) {
         match self.run_mut(index, index) {
             Some(run) if run.chosen => run.ballot = ballot,
@@ -159,7 +165,8 @@ impl<C: Value, S: Value> Storage<C, S> {
         }
     }
 
-    /// Ensures a run boundary just before `index`, and returns the number of runs before that boundary.
+    /// Ensures a run boundary just before `index`, and returns the number of runs before that
+    /// boundary.
     #[inline]
     fn split_before(&mut self, index: Index) -> usize {
         let run_index = self.run_index(index);

@@ -5,7 +5,10 @@ use crate::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, Suffix, Ter
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// Marks the run of instances at `index` as chosen, after the leader of `ballot` has announced that all instances up to `commit` are. A value accepted in another ballot is not marked, because it may differ from the leader's. Returns the run's last index if the run is now chosen.
+    /// Marks the run of instances at `index` as chosen, after the leader of `ballot` has announced
+    /// that all instances up to `commit` are. A value accepted in another ballot is not marked,
+    /// because it may differ from the leader's. Returns the run's last index if the run is now
+    /// chosen.
     #[inline]
     pub(super) fn mark_chosen(
         &mut self,
@@ -20,7 +23,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         run.chosen.then_some(run.last)
     }
 
-    /// Treats a missing instance as a no-op instead of asking for its value. Returns `false` at the end of the log, which is not a hole.
+    /// Treats a missing instance as a no-op instead of asking for its value. Returns `false` at the
+    /// end of the log, which is not a hole.
     #[cold]
     fn skip_hole(&mut self, index: Index) -> bool {
         let is_hole = index < self.state.last();
@@ -67,7 +71,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         values: Suffix<C, S>,
         out: &mut Outbox<Self>,
     ) {
-        // A leader must not learn values: its `Commit` confirms the values of its own ballot, and those of a later ballot may differ.
+        // A leader must not learn values: its `Commit` confirms the values of its own ballot, and
+        // those of a later ballot may differ.
         if self.role == Role::Leader || values.last() <= self.commit {
             return;
         }
@@ -91,7 +96,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         }
     }
 
-    /// Applies instances up to the first that is not known to be chosen. Returns whether any were applied.
+    /// Applies instances up to the first that is not known to be chosen. Returns whether any were
+    /// applied.
     #[inline]
     pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
         let first = self.commit.next();

@@ -55,7 +55,8 @@ kinds! {
 pub enum Timer {
     /// The timeout for hearing from a leader.
     Failure,
-    /// The interval at which a leader sends `Commit` and retransmits the instances that are not yet chosen.
+    /// The interval at which a leader sends `Commit` and retransmits the instances that are not yet
+    /// chosen.
     Heartbeat,
 }
 

@@ -1,4 +1,5 @@
-//! The profile of Multi-Paxos: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
+//! The profile of Multi-Paxos: its terminology, the reasons for its decisions, and the deliberate
+//! bugs (mistakes) that can be enabled.
 
 use crate::Milestone::{Became, Committed, Other, Voted};
 use crate::profile::{mistakes, reasons};

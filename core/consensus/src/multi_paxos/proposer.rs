@@ -1,4 +1,5 @@
-//! The proposer: phase 1 once, the recovery of open (not yet chosen) instances, and phase 2 for each command.
+//! The proposer: phase 1 once, the recovery of open (not yet chosen) instances, and phase 2 for
+//! each command.
 
 use super::instances::Instance;
 use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
@@ -92,7 +93,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.propose_accepted(out);
     }
 
-    /// Accepts in each open instance the value of the highest ballot that was reported, or else a no-op.
+    /// Accepts in each open instance the value of the highest ballot that was reported, or else a
+    /// no-op.
     fn recover(&mut self, out: &mut Outbox<Self>) {
         let adopts = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported_values) {
@@ -128,7 +130,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.commit.plus(self.params.window as usize)
     }
 
-    /// Proposes the instances that the leader has accepted itself. In a cluster of one replica, they are chosen at once.
+    /// Proposes the instances that the leader has accepted itself. In a cluster of one replica,
+    /// they are chosen at once.
     #[inline]
     fn propose_accepted(&mut self, out: &mut Outbox<Self>) {
         if self.group.others().is_empty() {
@@ -153,7 +156,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         }
     }
 
-    /// Sends each acceptor the open instances that it has not accepted, consecutive ones in one message.
+    /// Sends each acceptor the open instances that it has not accepted, consecutive ones in one
+    /// message.
     fn send_open(&self, from: Index, end: Index, out: &mut Outbox<Self>) {
         let ballot = self.state.promised;
         let commit = self.commit;

@@ -1,13 +1,17 @@
-//! Back-off for a candidate for the Paxos lock. The candidate retries later if its two phases outlast its timeout, and gives up if the current lock holder keeps winning decrees.
+//! Back-off for a candidate for the Paxos lock. The candidate retries later if its two phases
+//! outlast its timeout, and gives up if the current lock holder keeps winning decrees.
 //!
-//! Only a late answer makes the timeout grow. A candidate that is cut off hears none, so it is quick again when it returns.
+//! Only a late answer makes the timeout grow. A candidate that is cut off hears none, so it is
+//! quick again when it returns.
 
 use switchyard_base::clock::Duration;
 
-/// The maximum number of times that the timeout doubles, so it grows to at most 8 times its configured length.
+/// The maximum number of times that the timeout doubles, so it grows to at most 8 times its
+/// configured length.
 const DOUBLINGS_MAX: u8 = 3;
 
-/// The number of lost decrees after which a candidate still retries. A failed lock holder leaves few values to learn, so a candidate that loses more is competing with a live holder.
+/// The number of lost decrees after which a candidate still retries. A failed lock holder leaves
+/// few values to learn, so a candidate that loses more is competing with a live holder.
 const LOST_DECREES_MAX: u8 = 3;
 
 #[derive(Clone, Copy, Debug, Default, Hash)]
@@ -23,7 +27,8 @@ impl Backoff {
         self.has_late_answer = true;
     }
 
-    /// Records that a decree went to the present holder, and returns whether the candidate should try the next one.
+    /// Records that a decree went to the present holder, and returns whether the candidate should
+    /// try the next one.
     pub fn retries_after_lost_decree(&mut self) -> bool {
         self.lost_decrees += 1;
         self.lost_decrees <= LOST_DECREES_MAX

@@ -1,11 +1,13 @@
-//! Single-decree Paxos: proposer, acceptor and learner of one value ("Paxos Made Simple", sections 2.2 to 2.5).
+//! Single-decree Paxos: proposer, acceptor and learner of one value ("Paxos Made Simple", sections
+//! 2.2 to 2.5).
 
 use super::{Mistake, Synod, Why};
 use crate::group::Group;
 use crate::{Ballot, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
 
-/// The number of initial rounds in which every request counts as progress. Needing a second round after being outbid once is normal.
+/// The number of initial rounds in which every request counts as progress. Needing a second round
+/// after being outbid once is normal.
 const GRACE_ROUNDS: u64 = 2;
 
 /// An acceptor's durable state.
@@ -23,7 +25,8 @@ pub enum Step<V> {
     Persist(Acceptor<V>),
     Send(ReplicaSet, Synod<V>),
     Note(Why),
-    /// Retry after a random delay, because the attempt was outbid. Without the delay, two proposers could outbid each other for ever.
+    /// Retry after a random delay, because the attempt was outbid. Without the delay, two proposers
+    /// could outbid each other for ever.
     BackOff,
 }
 
@@ -45,7 +48,8 @@ struct Attempt<V> {
 pub struct Decree<V> {
     group: Group,
     mistake: Option<Mistake>,
-    /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a promise reports.
+    /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a
+    /// promise reports.
     pub(super) adopts_any: bool,
     pub acceptor: Acceptor<V>,
     /// The highest ballot seen in any message.
@@ -77,7 +81,8 @@ impl<V: Clone> Decree<V> {
 
     /// Returns whether a request shows that its proposer is making progress.
     ///
-    /// After the first rounds, a repeated or refused request is not progress. Its sender must not keep others from trying.
+    /// After the first rounds, a repeated or refused request is not progress. Its sender must not
+    /// keep others from trying.
     pub(super) fn shows_progress(&self, message: &Synod<V>) -> bool {
         let Acceptor { promised, accepted } = &self.acceptor;
         match message {
@@ -123,7 +128,8 @@ impl<V: Clone> Decree<V> {
         }
     }
 
-    /// Retransmits the current request to the acceptors that have not answered, unless the ballot is outbid.
+    /// Retransmits the current request to the acceptors that have not answered, unless the ballot
+    /// is outbid.
     pub fn resend(&mut self, steps: &mut Vec<Step<V>>) {
         let Some(attempt) =
             self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.highest_seen)

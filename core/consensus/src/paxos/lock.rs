@@ -1,7 +1,8 @@
-//! Runs Paxos decrees in sequence, to choose the holder of the lock (the leader) and then the holder's commands.
+//! Runs Paxos decrees in sequence, to choose the holder of the lock (the leader) and then the
+//! holder's commands.
 //!
-//! A replica proposes only in the decree right after the values that it knows. So a command is chosen only while the lock
-//! under which it was proposed is the latest.
+//! A replica proposes only in the decree right after the values that it knows. So a command is
+//! chosen only while the lock under which it was proposed is the latest.
 
 use super::decree::{Decree, Step};
 use super::{Acceptor, Backoff, Message, Paxos, Synod, Timer, Why, Write};
@@ -56,7 +57,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
         self.chosen.last().next()
     }
 
-    /// Calls `handler` on the decree at `index`, creating the decree if necessary, and performs the resulting steps.
+    /// Calls `handler` on the decree at `index`, creating the decree if necessary, and performs the
+    /// resulting steps.
     pub(super) fn in_decree(
         &mut self,
         index: Index,
@@ -132,7 +134,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
         }
         out.note(Why::Learned { index: values.last(), from });
         let lock = self.lock_ballot();
-        // The host of a leader must see every entry applied, and a snapshot would skip some, so step down first.
+        // The host of a leader must see every entry applied, and a snapshot would skip some, so
+        // step down first.
         if self.role == Role::Leader && values.previous > self.chosen.last() {
             self.follow(out);
         }
@@ -140,7 +143,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
         self.advance(lock, out);
     }
 
-    /// Applies the newly chosen values and updates the role. `previous_lock` is the lock before these values.
+    /// Applies the newly chosen values and updates the role. `previous_lock` is the lock before
+    /// these values.
     fn advance(&mut self, previous_lock: Ballot, out: &mut Outbox<Self>) {
         while let Some(value) =
             self.decrees.get_mut(&self.first_unchosen()).and_then(|decree| decree.chosen.take())
@@ -217,7 +221,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
             self.params.common.set_timeout(Timer::Failure, out);
         }
         if last > self.chosen.last() {
-            // The holder is alive and ahead, so the decree in which a candidate asks for the lock is over.
+            // The holder is alive and ahead, so the decree in which a candidate asks for the lock
+            // is over.
             if self.role == Role::Candidate && lock == self.lock_ballot() {
                 self.follow(out);
             }

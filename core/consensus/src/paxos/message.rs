@@ -56,7 +56,8 @@ pub enum Timer {
     Failure,
     /// The delay after which a lock holder that was outbid tries a higher ballot.
     Retry,
-    /// The interval at which a proposer retransmits unanswered requests and the lock holder sends `Alive`.
+    /// The interval at which a proposer retransmits unanswered requests and the lock holder sends
+    /// `Alive`.
     Heartbeat,
 }
 

@@ -59,7 +59,8 @@ impl Settings for Params {
         self.common.timeout
     }
 
-    /// Returns half the minimum timeout, because a candidate must complete both phases within one timeout.
+    /// Returns half the minimum timeout, because a candidate must complete both phases within one
+    /// timeout.
     fn round_trip_max(&self) -> Duration {
         Duration(self.common.timeout[0].0 / 2)
     }

@@ -1,6 +1,7 @@
 //! A server's side of the exchange with the view service: pings, views, and the lease.
 //!
-//! A lease is measured from when its ping was sent, because the reply may have taken any amount of time. Each ping starts a timer, which becomes the lease's expiry if the reply grants a lease.
+//! A lease is measured from when its ping was sent, because the reply may have taken any amount of
+//! time. Each ping starts a timer, which becomes the lease's expiry if the reply grants a lease.
 
 use super::{Message, PrimaryBackup, Timer, View, Why};
 use crate::group::Acks;
@@ -30,7 +31,8 @@ impl Lease {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// Counts the start and schedules the first ping. Pings are staggered by server ID, so the first server becomes the first primary.
+    /// Counts the start and schedules the first ping. Pings are staggered by server ID, so the
+    /// first server becomes the first primary.
     pub(super) fn start_server(&mut self, out: &mut Outbox<Self>) {
         self.durable.start_count += 1;
         out.persist((self.durable, None));

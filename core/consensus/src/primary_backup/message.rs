@@ -40,7 +40,8 @@ pub enum Message<C, S> {
     Replicate { view: Term, first: Index, entries: Entries<C>, commit: Index },
     /// A backup's confirmation that everything up to `index` is durable.
     Replicated { view: Term, index: Index },
-    /// A rejection of the primary of a view before `view`. When sent to the primary of `view` itself, it reports that the sender's state is out of date.
+    /// A rejection of the primary of a view before `view`. When sent to the primary of `view`
+    /// itself, it reports that the sender's state is out of date.
     Stale { view: Term },
 }
 

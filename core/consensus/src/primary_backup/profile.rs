@@ -1,4 +1,5 @@
-//! The profile of primary-backup: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
+//! The profile of primary-backup: its terminology, the reasons for its decisions, and the
+//! deliberate bugs (mistakes) that can be enabled.
 
 use crate::Milestone::{Became, Committed, Other};
 use crate::profile::{mistakes, reasons};

@@ -21,7 +21,8 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
         self.count_acks(out);
     }
 
-    /// Pings the view service. A server can do no more, because the service alone chooses the primary.
+    /// Pings the view service. A server can do no more, because the service alone chooses the
+    /// primary.
     fn campaign(&mut self, out: &mut Outbox<Self>) {
         if !self.is_service() {
             self.ping(out);
@@ -89,7 +90,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out.send_all(receivers.intersection(view.backups), sync);
     }
 
-    /// Adopts the primary's state. Within a view only a longer log is adopted, so a repeated `Sync` undoes no write.
+    /// Adopts the primary's state. Within a view only a longer log is adopted, so a repeated `Sync`
+    /// undoes no write.
     pub(super) fn on_sync(
         &mut self,
         view: View,
@@ -136,7 +138,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         out: &mut Outbox<Self>,
     ) {
         if first > self.log.last().next() {
-            // The primary resends what is not acknowledged. A committed entry was acknowledged, so the disk has lost it.
+            // The primary resends what is not acknowledged. A committed entry was acknowledged, so
+            // the disk has lost it.
             if commit > self.log.last() {
                 self.ask_for_state(out);
             }

@@ -1,12 +1,13 @@
 //! Resynchronization, in which a backup asks its primary for the full state again.
 //!
-//! A primary sends nothing that a backup has acknowledged, and announces each commit index once. So only the backup can
-//! notice that a restart, a disk or a lost message has left it behind.
+//! A primary sends nothing that a backup has acknowledged, and announces each commit index once. So
+//! only the backup can notice that a restart, a disk or a lost message has left it behind.
 
 use super::{Message, PrimaryBackup};
 use crate::{Outbox, Value};
 
-/// The number of pings without a message from the primary after which a backup asks for the state. They span two leases, which is long enough for the view service to replace a failed primary.
+/// The number of pings without a message from the primary after which a backup asks for the state.
+/// They span two leases, which is long enough for the view service to replace a failed primary.
 const SILENT_PINGS_MAX: u8 = 8;
 
 /// The time for which a backup has not heard from its primary, counted in pings.
@@ -22,7 +23,8 @@ impl Silence {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// Counts a ping of a backup, and asks for the state if the backup may be behind a silent primary.
+    /// Counts a ping of a backup, and asks for the state if the backup may be behind a silent
+    /// primary.
     pub(super) fn count_silent_ping(&mut self, out: &mut Outbox<Self>) {
         if self.silence.has_heard_primary && self.log.commit() == self.log.last() {
             return;

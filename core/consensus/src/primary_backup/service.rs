@@ -13,14 +13,17 @@ pub struct Service {
     pub leased: bool,
     /// The servers that pinged within the length of a lease.
     pub alive: ReplicaSet,
-    /// The backups that have not yet reported any state. Their pings may be older than the primary's acknowledgement.
+    /// The backups that have not yet reported any state. Their pings may be older than the
+    /// primary's acknowledgement.
     joining: ReplicaSet,
-    /// The number of each joining backup's last ping, or 0 before its first. A ping number out of sequence reveals a restart.
+    /// The number of each joining backup's last ping, or 0 before its first. A ping number out of
+    /// sequence reveals a restart.
     last_pings: [u64; REPLICAS_MAX],
 }
 
 impl Service {
-    /// Records a ping, and returns whether its sender may still have been waiting for its first state.
+    /// Records a ping, and returns whether its sender may still have been waiting for its first
+    /// state.
     fn is_joining(&mut self, server: ReplicaId, synced_view: Term, ping: u64) -> bool {
         let last = std::mem::take(&mut self.last_pings[server.index()]);
         let has_restarted = last > 0 && (ping <= last || ping >> PING_BITS != last >> PING_BITS);
@@ -34,7 +37,8 @@ impl Service {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// Starts the view service. After a restart it has forgotten its leases and pings, so it changes nothing for the length of a lease.
+    /// Starts the view service. After a restart it has forgotten its leases and pings, so it
+    /// changes nothing for the length of a lease.
     pub(super) fn start_service(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.primary.is_some() {
             self.grant_lease(out);
@@ -62,7 +66,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
         let view = self.durable.view;
         let is_joining = self.service.is_joining(from, synced_view, ping);
-        // In an acknowledged view every member had the state, so a member that reports none has lost it.
+        // In an acknowledged view every member had the state, so a member that reports none has
+        // lost it.
         if synced_view == Term(0)
             && !is_joining
             && self.is_view_acked()
@@ -103,7 +108,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         let live_backups = view.backups.intersection(alive);
         // A spare has no state, and never becomes primary.
         let primary = if self.service.leased { view.primary } else { live_backups.iter().next() };
-        // A primary cannot acknowledge a view with a dead backup. It has the state, so it can safely get other backups.
+        // A primary cannot acknowledge a view with a dead backup. It has the state, so it can
+        // safely get other backups.
         let drops_backup = self.service.leased && live_backups != view.backups;
         let Some(primary) = primary.filter(|_| self.can_change_view() || drops_backup) else {
             return;
@@ -128,7 +134,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             self.service.joining.union(backups.difference(self.durable.view.members()));
         self.durable.view = View { number: view, primary: Some(primary), backups };
         out.persist((self.durable, None));
-        // Waiting for the acknowledgement normally gives a new primary time to learn of its view. This deliberate bug skips the wait, so a lease has to provide that time.
+        // Waiting for the acknowledgement normally gives a new primary time to learn of its view.
+        // This deliberate bug skips the wait, so a lease has to provide that time.
         if self.params.mistake == Some(Mistake::ViewUnacked) {
             self.grant_lease(out);
         }

@@ -88,7 +88,8 @@ impl Default for Params {
 }
 
 impl Params {
-    /// Returns how long the primary may serve after sending a ping. On the slowest clock, this time ends before `lease` does on the fastest.
+    /// Returns how long the primary may serve after sending a ping. On the slowest clock, this time
+    /// ends before `lease` does on the fastest.
     pub fn hold(&self) -> Duration {
         let drift =
             if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
@@ -112,7 +113,8 @@ impl Settings for Params {
         [self.lease, self.lease + self.lease]
     }
 
-    /// Returns the longest round trip with which the reply to a ping arrives while the lease of the previous ping is still valid.
+    /// Returns the longest round trip with which the reply to a ping arrives while the lease of the
+    /// previous ping is still valid.
     fn round_trip_max(&self) -> Duration {
         self.hold().saturating_sub(self.ping_interval())
     }

@@ -1,4 +1,5 @@
-//! The follower's side of log replication, which makes its log match the leader's (Raft paper, section 5.3).
+//! The follower's side of log replication, which makes its log match the leader's (Raft paper,
+//! section 5.3).
 
 use super::{AppendRule, Appended, FollowReason, LastEntry, Message, Raft, RaftOutbox, Why};
 use crate::{Entries, Index, Role, Term, Value};
@@ -19,7 +20,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.on_leader_heard(out);
     }
 
-    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them otherwise.
+    /// Handles `AppendEntries`: stores `entries` if the log contains `previous`, and rejects them
+    /// otherwise.
     pub(super) fn on_append_entries(
         &mut self,
         from: ReplicaId,
@@ -62,7 +64,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.send_with(from, || Message::AppendEntriesReply { term, round, outcome });
     }
 
-    /// Truncates the log after an append that had no new entries, which only a deliberate bug does. Committed entries are kept, since the host has applied them. Returns the new last index if anything was removed.
+    /// Truncates the log after an append that had no new entries, which only a deliberate bug does.
+    /// Committed entries are kept, since the host has applied them. Returns the new last index if
+    /// anything was removed.
     #[cold]
     fn truncate_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
         let end = Some(index.max(self.commit_index))
@@ -71,14 +75,16 @@ impl<C: Value, S: Value> Raft<C, S> {
         Some(end)
     }
 
-    /// Returns the last local entry that the leader's log may share, judging by the leader's term at `previous`.
+    /// Returns the last local entry that the leader's log may share, judging by the leader's term
+    /// at `previous`.
     fn conflict_hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
         let term = self.storage.log.term_at(index).filter(|_| self.params.fast_backtracking)?;
         Some((index, term))
     }
 
-    /// Stores the entries that are new. Returns the last index known to match the leader's log, or the rule that rejects the append.
+    /// Stores the entries that are new. Returns the last index known to match the leader's log, or
+    /// the rule that rejects the append.
     fn store(
         &mut self,
         from: ReplicaId,
@@ -118,7 +124,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let match_index = previous.index.plus(entries.len());
         let first = previous.index.next();
-        // A delayed append may end before the log does, so only a conflict truncates (figure 2, AppendEntries rule 3).
+        // A delayed append may end before the log does, so only a conflict truncates (figure 2,
+        // AppendEntries rule 3).
         let matching_count = if previous.index == log.last_index() {
             0
         } else {

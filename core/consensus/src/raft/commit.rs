@@ -4,7 +4,9 @@ use super::{Raft, RaftOutbox, Why};
 use crate::{Entries, Index, Role, Value, quorum};
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Commits the highest entry that a quorum has, if it belongs to the current term. An entry of an earlier term can still be overwritten, even on a majority (section 5.4.2, figure 8), so it commits only with a later entry of the current term.
+    /// Commits the highest entry that a quorum has, if it belongs to the current term. An entry of
+    /// an earlier term can still be overwritten, even on a majority (section 5.4.2, figure 8), so
+    /// it commits only with a later entry of the current term.
     pub(super) fn advance_commit(&mut self, out: &mut RaftOutbox<C, S>) {
         let last = self.storage.log.last_index();
         let peers = &self.leadership.peers;
@@ -20,7 +22,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Advances the commit index after a peer has matched the uncommitted `index`. Has the result of [`Self::advance_commit`], but avoids sorting if this peer completes a majority, or if no new entry has one.
+    /// Advances the commit index after a peer has matched the uncommitted `index`. Has the result
+    /// of [`Self::advance_commit`], but avoids sorting if this peer completes a majority, or if no
+    /// new entry has one.
     pub(super) fn advance_commit_after_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
@@ -40,7 +44,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Commits up to `index`, which a quorum has replicated, unless that entry is from an earlier term.
+    /// Commits up to `index`, which a quorum has replicated, unless that entry is from an earlier
+    /// term.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn commit_reached(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         if index <= self.commit_index {
@@ -66,7 +71,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn commit(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let previous_commit = std::mem::replace(&mut self.commit_index, index);
         self.apply(index.min(self.storage.log.last_index()), out);
-        // An entry of this term follows everything that earlier leaders may have committed (section 8).
+        // An entry of this term follows everything that earlier leaders may have committed (section
+        // 8).
         if self.role == Role::Leader && !self.leadership.is_ready && self.committed_in_term() {
             self.leadership.is_ready = true;
             out.lead(self.storage.current_term);
@@ -78,7 +84,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Applies the committed entries up to `last`, one contiguously stored slice of the log at a time.
+    /// Applies the committed entries up to `last`, one contiguously stored slice of the log at a
+    /// time.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn apply(&mut self, last: Index, out: &mut RaftOutbox<C, S>) {
         if !out.keeps_all_effects() {
@@ -102,7 +109,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Adopts the leader's commit index, up to `match_index`, the last index known to match the leader's log.
+    /// Adopts the leader's commit index, up to `match_index`, the last index known to match the
+    /// leader's log.
     pub(super) fn learn_commit(
         &mut self,
         leader_commit: Index,

@@ -1,4 +1,5 @@
-//! Leader election (Raft paper, sections 5.2 and 5.4.1; Ongaro's dissertation, sections 4.2.3, 6.2 and 9.6).
+//! Leader election (Raft paper, sections 5.2 and 5.4.1; Ongaro's dissertation, sections 4.2.3, 6.2
+//! and 9.6).
 
 use super::{Campaign, FollowReason, LastEntry, Message, Raft, RaftOutbox, Timer, VoteRule, Why};
 use crate::quorum::{self, VoteResult};
@@ -6,7 +7,10 @@ use crate::{Entries, Entry, Payload, ReplicaSet, Role, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Returns whether this replica may start an election. Voters may, and so may a replica whose removal is not known to be committed: the replicas that have the new configuration may be the only ones with up-to-date logs, and none of them may be a voter (dissertation section 4.2.2).
+    /// Returns whether this replica may start an election. Voters may, and so may a replica whose
+    /// removal is not known to be committed: the replicas that have the new configuration may be
+    /// the only ones with up-to-date logs, and none of them may be a voter (dissertation section
+    /// 4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
         let was_voter = || {
             let previous = self
@@ -70,8 +74,8 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Enters the higher term of a candidate whose log ends at `last`.
     ///
-    /// A candidate that will be refused must not restart the election timer (figure 2 of the paper). Otherwise a replica
-    /// that cannot win could keep all others from campaigning.
+    /// A candidate that will be refused must not restart the election timer (figure 2 of the
+    /// paper). Otherwise a replica that cannot win could keep all others from campaigning.
     fn adopt_candidate_term(&mut self, term: Term, last: LastEntry, out: &mut RaftOutbox<C, S>) {
         let reason = FollowReason::HigherTerm;
         if self.is_behind(last) && self.role != Role::Leader {
@@ -112,7 +116,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Asks whether the next election could be won. Term and vote stay as they are, so no leader is deposed.
+    /// Asks whether the next election could be won. Term and vote stay as they are, so no leader is
+    /// deposed.
     fn become_pre_candidate(&mut self, out: &mut RaftOutbox<C, S>) {
         self.role = Role::PreCandidate;
         self.leader = None;
@@ -143,7 +148,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.count_votes(out);
     }
 
-    /// Handles `RequestVote`. Checks, in this order: leader stickiness, the term, one vote per term, and whether the candidate's log is up to date.
+    /// Handles `RequestVote`. Checks, in this order: leader stickiness, the term, one vote per
+    /// term, and whether the candidate's log is up to date.
     pub(super) fn on_request_vote(
         &mut self,
         from: ReplicaId,
@@ -154,8 +160,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let local_term = self.storage.current_term;
         let pre_vote = campaign == Campaign::PreVote;
-        // Another message may have raised the term since the leader was heard. That leader's lease still runs, so an
-        // undecided election in this replica's own term is refused like one in a later term.
+        // Another message may have raised the term since the leader was heard. That leader's lease
+        // still runs, so an undecided election in this replica's own term is refused like one in a
+        // later term.
         let is_undecided = !pre_vote && self.leader.is_none() && self.storage.voted_for.is_none();
         let would_depose = term > local_term || term == local_term && is_undecided;
         let sticky = self.leader_alive() && campaign != Campaign::Transfer && would_depose;
@@ -190,7 +197,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.send(from, Message::RequestVoteReply { term, granted, pre_vote });
     }
 
-    /// Returns whether leader stickiness applies, because this replica has recently heard a leader or is the leader.
+    /// Returns whether leader stickiness applies, because this replica has recently heard a leader
+    /// or is the leader.
     fn leader_alive(&self) -> bool {
         self.params.leader_stickiness && (self.leader_heard || self.role == Role::Leader)
     }
@@ -224,7 +232,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Handles a pre-vote granted for `term`. A reply to an earlier campaign has an earlier term and is ignored.
+    /// Handles a pre-vote granted for `term`. A reply to an earlier campaign has an earlier term
+    /// and is ignored.
     pub(super) fn on_pre_vote_granted(
         &mut self,
         from: ReplicaId,
@@ -277,7 +286,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.count_votes(out);
     }
 
-    /// Simulates the bug of keeping a counter instead of a set of votes, by crediting a repeated vote to a voter that has not granted one.
+    /// Simulates the bug of keeping a counter instead of a set of votes, by crediting a repeated
+    /// vote to a voter that has not granted one.
     #[cold]
     #[inline(never)]
     fn count_duplicate_vote(&mut self) {
@@ -287,7 +297,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Acts on the current tally. A candidate that can no longer win waits for its timeout, as in the paper; a pre-candidate becomes a follower again.
+    /// Acts on the current tally. A candidate that can no longer win waits for its timeout, as in
+    /// the paper; a pre-candidate becomes a follower again.
     fn count_votes(&mut self, out: &mut RaftOutbox<C, S>) {
         let result =
             quorum::vote(&self.quorum_membership(), self.votes_granted, self.votes_refused);
@@ -306,7 +317,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Becomes the leader and appends a no-op, which allows the entries of earlier terms to commit (sections 5.4.2 and 8).
+    /// Becomes the leader and appends a no-op, which allows the entries of earlier terms to commit
+    /// (sections 5.4.2 and 8).
     fn become_leader(&mut self, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term;
         out.note(Why::BecameLeader {
@@ -336,7 +348,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Noop }), out);
     }
 
-    /// Checks, once per election timeout, that a quorum still answers. A leader without a quorum cannot commit, so with `check_quorum` it steps down and its clients can look elsewhere (dissertation section 6.2).
+    /// Checks, once per election timeout, that a quorum still answers. A leader without a quorum
+    /// cannot commit, so with `check_quorum` it steps down and its clients can look elsewhere
+    /// (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
         for peer in &mut self.leadership.peers {
             peer.was_active = std::mem::take(&mut peer.active);

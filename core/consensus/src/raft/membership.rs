@@ -1,6 +1,10 @@
-//! Membership changes: one server at a time, or any number through joint consensus (Raft paper, section 6; Ongaro's dissertation, chapter 4).
+//! Membership changes: one server at a time, or any number through joint consensus (Raft paper,
+//! section 6; Ongaro's dissertation, chapter 4).
 //!
-//! A configuration takes effect when it is appended to the log, committed or not, and is reverted if it is truncated. Consecutive configurations must not have disjoint majorities. Adding or removing a single voter guarantees that, and so does requiring both majorities during joint consensus.
+//! A configuration takes effect when it is appended to the log, committed or not, and is reverted
+//! if it is truncated. Consecutive configurations must not have disjoint majorities. Adding or
+//! removing a single voter guarantees that, and so does requiring both majorities during joint
+//! consensus.
 
 use super::replication::{Peer, Progress};
 use super::{FollowReason, Raft, RaftOutbox, Why};
@@ -45,7 +49,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.membership_index > self.commit_index || self.membership.is_joint() {
             return Err(Refusal::ChangeInProgress);
         }
-        // Otherwise this change and one left over by an earlier leader could both commit, with disjoint majorities.
+        // Otherwise this change and one left over by an earlier leader could both commit, with
+        // disjoint majorities.
         if !self.committed_in_term() && self.params.rules.change_after_commit {
             return Err(Refusal::NothingCommittedInTerm);
         }
@@ -111,7 +116,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Makes the list of peers match the current configuration. Existing peers keep their progress; new ones are assumed to have everything up to `last`.
+    /// Makes the list of peers match the current configuration. Existing peers keep their progress;
+    /// new ones are assumed to have everything up to `last`.
     pub(super) fn sync_peers(&mut self, last: Index) {
         let others = self.membership.everybody().without(self.id);
         self.leadership.peers.retain(|peer| others.contains(peer.id));
@@ -122,7 +128,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leadership.peers.order_by_key(|peer| peer.id);
     }
 
-    /// Continues a membership change after the commit index has advanced. The leader moves from a committed joint configuration to the new one, even if an earlier leader committed it. A leader that is no voter in the final configuration steps down.
+    /// Continues a membership change after the commit index has advanced. The leader moves from a
+    /// committed joint configuration to the new one, even if an earlier leader committed it. A
+    /// leader that is no voter in the final configuration steps down.
     pub(super) fn advance_membership(
         &mut self,
         committed_before: Index,

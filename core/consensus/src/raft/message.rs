@@ -12,11 +12,13 @@ use serde::Serialize;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Campaign {
-    /// A trial to learn whether the candidate could win. Replying changes no state (dissertation section 9.6).
+    /// A trial to learn whether the candidate could win. Replying changes no state (dissertation
+    /// section 9.6).
     PreVote,
     /// A normal election.
     Election,
-    /// An election that the leader asked for, so leader stickiness does not apply (dissertation section 3.10).
+    /// An election that the leader asked for, so leader stickiness does not apply (dissertation
+    /// section 3.10).
     Transfer,
 }
 
@@ -34,14 +36,17 @@ pub enum Appended {
     Rejected {
         /// The index of the missing entry.
         prev_log_index: Index,
-        /// The index and term of the follower's last entry that may match, if fast backtracking is enabled.
+        /// The index and term of the follower's last entry that may match, if fast backtracking is
+        /// enabled.
         hint: Option<(Index, Term)>,
     },
-    /// The append was from an earlier term. This implies nothing about the logs or the leadership: the sender may be the leader again by now, even in the term of this reply.
+    /// The append was from an earlier term. This implies nothing about the logs or the leadership:
+    /// the sender may be the leader again by now, even in the term of this reply.
     Stale,
 }
 
-/// A message between replicas. Each carries its sender's term, except that a pre-vote request and a reply that grants it carry the term of the prospective election.
+/// A message between replicas. Each carries its sender's term, except that a pre-vote request and a
+/// reply that grants it carry the term of the prospective election.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 pub enum Message<C, S> {
@@ -141,7 +146,8 @@ pub enum Message<C, S> {
         term: Term,
         /// The request.
         id: RequestId,
-        /// The index that must be applied before the read is answered; `None` if the sender cannot confirm one.
+        /// The index that must be applied before the read is answered; `None` if the sender cannot
+        /// confirm one.
         index: Option<Index>,
     },
 }
@@ -219,7 +225,8 @@ pub enum Timer {
     Heartbeat,
     /// The interval at which a leader checks that it has heard from a quorum.
     CheckQuorum,
-    /// The minimum election timeout since the leader was last heard, after which votes may be granted again.
+    /// The minimum election timeout since the leader was last heard, after which votes may be
+    /// granted again.
     Stickiness,
     /// The expiry of the lease from the heartbeat round with this number.
     Lease(u64),

@@ -8,19 +8,26 @@ use switchyard_base::clock::Duration;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Params {
-    /// The minimum time that a follower waits for its leader before it campaigns. Must be much longer than a broadcast takes, or healthy leaders are deposed. Default 150 ms.
+    /// The minimum time that a follower waits for its leader before it campaigns. Must be much
+    /// longer than a broadcast takes, or healthy leaders are deposed. Default 150 ms.
     pub election_timeout_min: Duration,
-    /// The maximum election timeout. A wider range makes split votes rarer and the worst-case wait longer. Default 300 ms.
+    /// The maximum election timeout. A wider range makes split votes rarer and the worst-case wait
+    /// longer. Default 300 ms.
     pub election_timeout_max: Duration,
     /// The heartbeat interval, which should be well below the election timeout. Default 50 ms.
     pub heartbeat: Duration,
-    /// Whether to ask if an election could be won before starting it, so that a partitioned replica returns without deposing the leader by a higher term. Costs one more round trip per election. Default true.
+    /// Whether to ask if an election could be won before starting it, so that a partitioned replica
+    /// returns without deposing the leader by a higher term. Costs one more round trip per
+    /// election. Default true.
     pub pre_vote: bool,
-    /// Whether a leader that hears from no quorum for an election timeout steps down, so that its clients look elsewhere. Default true.
+    /// Whether a leader that hears from no quorum for an election timeout steps down, so that its
+    /// clients look elsewhere. Default true.
     pub check_quorum: bool,
-    /// Whether to refuse vote requests while a leader is heard, so that removed or partly partitioned replicas depose no leader. Leases require it. Default true.
+    /// Whether to refuse vote requests while a leader is heard, so that removed or partly
+    /// partitioned replicas depose no leader. Leases require it. Default true.
     pub leader_stickiness: bool,
-    /// Whether a rejected append reports where the logs may diverge, so that the leader backtracks a term at a time instead of an entry at a time. Default true.
+    /// Whether a rejected append reports where the logs may diverge, so that the leader backtracks
+    /// a term at a time instead of an entry at a time. Default true.
     pub fast_backtracking: bool,
     /// Whether to send entries before earlier ones are acknowledged. Default true.
     pub pipelining: bool,
@@ -28,21 +35,29 @@ pub struct Params {
     pub append_entries_max: u32,
     /// The maximum number of unacknowledged entries per follower; at least 1. Default 4096.
     pub in_flight_entries_max: u32,
-    /// Whether to send a new commit index at once instead of with the next append or heartbeat. Keeps followers fresher at the cost of more messages. Default false.
+    /// Whether to send a new commit index at once instead of with the next append or heartbeat.
+    /// Keeps followers fresher at the cost of more messages. Default false.
     pub eager_commit: bool,
-    /// The number of entries applied since the last snapshot at which a new one is requested; 0 disables snapshots. Default 1000.
+    /// The number of entries applied since the last snapshot at which a new one is requested; 0
+    /// disables snapshots. Default 1000.
     pub snapshot_entries: u64,
-    /// The number of entries kept in the log although a snapshot covers them, for followers that are only slightly behind. Default 0.
+    /// The number of entries kept in the log although a snapshot covers them, for followers that
+    /// are only slightly behind. Default 0.
     pub trailing_entries: u64,
     /// The maximum number of snapshot bytes in one message; at least 1. Default 65,536.
     pub snapshot_chunk_bytes: u64,
     /// The read mode. Default `read_index`.
     pub reads: Reads,
-    /// The lease duration, measured from when the heartbeat round that renewed the lease was sent. The lease must end before any follower can vote again, so it must be shorter than `election_timeout_min` divided by the factor by which a follower's clock can outrun the leader's. Default 120 ms, which is safe for clock rates that differ by less than a quarter.
+    /// The lease duration, measured from when the heartbeat round that renewed the lease was sent.
+    /// The lease must end before any follower can vote again, so it must be shorter than
+    /// `election_timeout_min` divided by the factor by which a follower's clock can outrun the
+    /// leader's. Default 120 ms, which is safe for clock rates that differ by less than a quarter.
     pub lease: Duration,
-    /// The maximum number of entries that a learner may lack when it is promoted to a voter. Default 64.
+    /// The maximum number of entries that a learner may lack when it is promoted to a voter.
+    /// Default 64.
     pub catch_up_entries: u64,
-    /// The time after which the leader aborts a leadership transfer; about an election timeout. Default 300 ms.
+    /// The time after which the leader aborts a leadership transfer; about an election timeout.
+    /// Default 300 ms.
     pub transfer_timeout: Duration,
     /// The protocol rules that are enforced. The parameter `mistake` disables one.
     #[doc(hidden)]
@@ -104,7 +119,8 @@ pub struct Rules {
     pub one_vote_per_term: bool,
     /// A joint configuration requires both majorities (section 6).
     pub joint_majorities: bool,
-    /// Entries are appended only after the entry that they follow in the leader's log (section 5.3).
+    /// Entries are appended only after the entry that they follow in the leader's log (section
+    /// 5.3).
     pub consistency_check: bool,
     /// A voter counts once, however often its answer arrives.
     pub votes_are_a_set: bool,
@@ -116,9 +132,11 @@ pub struct Rules {
     pub stale_answered: bool,
     /// Only a conflict truncates a follower's log (figure 2, AppendEntries rule 3).
     pub only_conflicts_cut: bool,
-    /// A follower commits no further than the last entry of the append (figure 2, AppendEntries rule 5).
+    /// A follower commits no further than the last entry of the append (figure 2, AppendEntries
+    /// rule 5).
     pub only_matched_commit: bool,
-    /// A follower acknowledges the last entry of the append, whatever it has beyond that (figure 2, `matchIndex`).
+    /// A follower acknowledges the last entry of the append, whatever it has beyond that (figure 2,
+    /// `matchIndex`).
     pub only_matched_acknowledged: bool,
     /// A leader changes the members only after it has committed in its term (raft-dev, July 2015).
     pub change_after_commit: bool,

@@ -36,7 +36,8 @@ pub struct Setting {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Its timers are set through `out`.
+    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Its
+    /// timers are set through `out`.
     pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;

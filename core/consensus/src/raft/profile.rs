@@ -5,7 +5,8 @@ use crate::profile::mistakes;
 use crate::{Invariant, MISTAKE, Numbering, Profile};
 use switchyard_base::policy::{KeyedValues, ParamKind};
 
-/// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has several sentences, which the web page defines.
+/// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has
+/// several sentences, which the web page defines.
 pub const PROFILE: Profile = Profile {
     numbering: Numbering::FromOne,
     rosetta: [

@@ -1,13 +1,16 @@
-//! Linearizable reads that need no log entry (Raft paper, section 8; Ongaro's dissertation, section 6.4).
+//! Linearizable reads that need no log entry (Raft paper, section 8; Ongaro's dissertation, section
+//! 6.4).
 //!
-//! A leader does not know by itself that it still leads. It notes its commit index, sends a round of heartbeats, and
-//! answers when a quorum has answered the round: no other leader can have been elected before the read was asked. It also
-//! must have committed an entry of its own term, or its commit index may be behind that of the leader before.
+//! A leader does not know by itself that it still leads. It notes its commit index, sends a round
+//! of heartbeats, and answers when a quorum has answered the round: no other leader can have been
+//! elected before the read was asked. It also must have committed an entry of its own term, or its
+//! commit index may be behind that of the leader before.
 //!
-//! A lease saves the round: a replica that answered a round grants no vote for the shortest election timeout after, so the
-//! leader may answer alone for a shorter time than that, counted from when it sent the round. This is an assumption
-//! about clocks, and the only place where safety rests on one: the leader's `lease` must be over before
-//! `election_timeout_min` is over on any follower's clock.
+//! A lease saves the round: a replica that answered a round grants no vote for the shortest
+//! election timeout after, so the leader may answer alone for a shorter time than that, counted
+//! from when it sent the round. This is an assumption about clocks, and the only place where safety
+//! rests on one: the leader's `lease` must be over before `election_timeout_min` is over on any
+//! follower's clock.
 
 use super::{Message, Raft, RaftOutbox, ReadRule, Reads, Timer, Why};
 use crate::serve::READS_MAX;
@@ -47,12 +50,14 @@ impl ReadQueue {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Returns whether an entry of the current term is committed, and with it everything that earlier leaders committed.
+    /// Returns whether an entry of the current term is committed, and with it everything that
+    /// earlier leaders committed.
     pub(super) fn committed_in_term(&self) -> bool {
         self.storage.log.term_at(self.commit_index) == Some(self.storage.current_term)
     }
 
-    /// Returns whether this replica holds a lease, so that no other leader can have been elected if clock drift is within its bound.
+    /// Returns whether this replica holds a lease, so that no other leader can have been elected if
+    /// clock drift is within its bound.
     pub(super) fn holds_lease(&self) -> bool {
         let leadership = &self.leadership;
         self.role == Role::Leader
@@ -166,7 +171,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Updates the latest heartbeat round that a quorum has answered, and answers the reads that it confirms.
+    /// Updates the latest heartbeat round that a quorum has answered, and answers the reads that it
+    /// confirms.
     pub(super) fn confirm_round(&mut self, out: &mut RaftOutbox<C, S>) {
         let current_round = self.leadership.heartbeat_round;
         let peers = &self.leadership.peers;

@@ -5,7 +5,8 @@ use crate::{Index, Membership, Milestone, Reason, Refusal, Role, Term};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
-/// The position of a log's last entry, ordered as elections compare logs: the later term wins, then the longer log.
+/// The position of a log's last entry, ordered as elections compare logs: the later term wins, then
+/// the longer log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct LastEntry {
@@ -20,7 +21,8 @@ pub struct LastEntry {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum VoteRule {
-    /// Granted: no other candidate has the vote, and the candidate's log is at least as up to date as the voter's.
+    /// Granted: no other candidate has the vote, and the candidate's log is at least as up to date
+    /// as the voter's.
     FirstCome,
     /// Granted: this candidate has the vote already.
     SameCandidate,
@@ -129,7 +131,8 @@ pub enum Why {
     },
     /// The replica received a reply to its vote request.
     VoteCounted { from: ReplicaId, granted: bool, pre_vote: bool, votes: u8, needed: u8 },
-    /// The follower stored the leader's entries, first truncating its log after `cut_after` if that is set.
+    /// The follower stored the leader's entries, first truncating its log after `cut_after` if that
+    /// is set.
     AppendAccepted {
         leader: ReplicaId,
         prev_log_index: Index,
@@ -151,7 +154,8 @@ pub enum Why {
     SteppedBack { peer: ReplicaId, from: Index, to: Index },
     /// The leader advanced its commit index, because a quorum has all entries up to `to`.
     CommitAdvanced { from: Index, to: Index, term: Term },
-    /// A quorum has everything up to `quorum_index`, but that entry is of an earlier term (section 5.4.2).
+    /// A quorum has everything up to `quorum_index`, but that entry is of an earlier term (section
+    /// 5.4.2).
     CommitHeldBack { quorum_index: Index, entry_term: Term, term: Term },
     /// A follower learned how far the leader has committed.
     CommitLearned { from: Index, to: Index, leader_commit: Index },
@@ -220,7 +224,8 @@ impl Reason for Why {
         )
     }
 
-    /// Returns `false` for an accepted heartbeat, which the message and its reply already show in the trace.
+    /// Returns `false` for an accepted heartbeat, which the message and its reply already show in
+    /// the trace.
     fn is_news(&self) -> bool {
         !matches!(self, Self::AppendAccepted { prev_log_index, match_index, cut_after: None, .. }
             if prev_log_index == match_index)

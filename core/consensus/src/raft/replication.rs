@@ -1,4 +1,5 @@
-//! The leader's side of log replication (Raft paper, section 5.3; Ongaro's dissertation, section 10.2).
+//! The leader's side of log replication (Raft paper, section 5.3; Ongaro's dissertation, section
+//! 10.2).
 
 use super::{Appended, LastEntry, Message, Raft, RaftOutbox, Timer, Why};
 use crate::{
@@ -13,27 +14,33 @@ pub(super) struct Peer {
     pub(super) id: ReplicaId,
     /// The index of the next entry to send. Invariant: above `match_index`.
     pub(super) next_index: Index,
-    /// The highest index known to be replicated on the peer. Invariant: only grows while this leader leads, unless the peer's disk loses entries.
+    /// The highest index known to be replicated on the peer. Invariant: only grows while this
+    /// leader leads, unless the peer's disk loses entries.
     pub(super) match_index: Index,
-    /// The heartbeat round in which `match_index` last grew. Messages of later rounds were sent after the peer had those entries.
+    /// The heartbeat round in which `match_index` last grew. Messages of later rounds were sent
+    /// after the peer had those entries.
     pub(super) matched_round: u64,
     pub(super) progress: Progress,
     /// Whether the peer has answered since the last quorum check.
     pub(super) active: bool,
     /// Whether the peer was heard between the last two checks of the quorum.
     pub(super) was_active: bool,
-    /// The number of entries that the peer may lack without losing them to compaction. It is 0 until a slow snapshot transfer ends.
+    /// The number of entries that the peer may lack without losing them to compaction. It is 0
+    /// until a slow snapshot transfer ends.
     pub(super) retained_entries: u64,
     /// The latest heartbeat round that the peer has answered.
     pub(super) answered_round: u64,
-    /// The heartbeat round that began when the leader last backtracked for this peer. Replies from earlier rounds belong to abandoned messages: they show which entries the peer has, but not whether newer messages arrive.
+    /// The heartbeat round that began when the leader last backtracked for this peer. Replies from
+    /// earlier rounds belong to abandoned messages: they show which entries the peer has, but not
+    /// whether newer messages arrive.
     pub(super) backtrack_round: u64,
 }
 
 /// The mode of replication to a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Progress {
-    /// The leader is searching for the point where the logs diverge. It sends one message at a time, and none while `sent` is set.
+    /// The leader is searching for the point where the logs diverge. It sends one message at a
+    /// time, and none while `sent` is set.
     Probe { sent: bool },
     /// Entries are sent as they are appended; `next_index` follows the last one sent.
     Replicate,
@@ -42,7 +49,8 @@ pub(super) enum Progress {
 }
 
 impl Peer {
-    /// Creates the state for a new peer, starting with the guess that it has everything up to `last`.
+    /// Creates the state for a new peer, starting with the guess that it has everything up to
+    /// `last`.
     pub(super) fn new(id: ReplicaId, last: Index) -> Self {
         Self {
             id,
@@ -142,14 +150,16 @@ impl<C: Value, S: Value> Raft<C, S> {
                 self.send_entries(peer_index, out);
             }
         }
-        // No follower has the entries yet, so they can commit now only if there are no other voters.
+        // No follower has the entries yet, so they can commit now only if there are no other
+        // voters.
         let Membership { voters, outgoing, .. } = self.quorum_membership();
         if voters.union(outgoing).without(self.id).is_empty() {
             self.advance_commit(out);
         }
     }
 
-    /// Broadcasts the `entries` just appended after `previous`, if every peer needs exactly these and flow control allows it. Otherwise sends nothing and returns `false`.
+    /// Broadcasts the `entries` just appended after `previous`, if every peer needs exactly these
+    /// and flow control allows it. Otherwise sends nothing and returns `false`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn try_broadcast_entries(
         &mut self,
@@ -239,13 +249,15 @@ impl<C: Value, S: Value> Raft<C, S> {
         });
     }
 
-    /// Sends a heartbeat to a peer. Repeats a pending probe or snapshot chunk instead, so that the peer makes progress if a message was lost.
+    /// Sends a heartbeat to a peer. Repeats a pending probe or snapshot chunk instead, so that the
+    /// peer makes progress if a message was lost.
     pub(super) fn send_heartbeat(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
         let peer = &mut self.leadership.peers[peer_index];
         let base = self.storage.log.base_index();
         let rules = &self.params.rules;
         match &mut peer.progress {
-            // The two deliberate bugs tested here only do harm if a heartbeat stops at `match_index`. A normal probe would overwrite the entries after it and hide them.
+            // The two deliberate bugs tested here only do harm if a heartbeat stops at
+            // `match_index`. A normal probe would overwrite the entries after it and hide them.
             Progress::Probe { .. }
                 if !(rules.only_matched_commit && rules.only_matched_acknowledged)
                     && peer.match_index >= base =>
@@ -276,7 +288,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
         self.begin_round(out);
         self.send_heartbeats(out);
-        // A leader that has become the only member gets no answer that could confirm its pending reads.
+        // A leader that has become the only member gets no answer that could confirm its pending
+        // reads.
         if self.leadership.peers.is_empty() && self.leadership.reads.len() > 0 {
             self.confirm_round(out);
         }
@@ -286,7 +299,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.leadership.peers.iter().position(|peer| peer.id == id)
     }
 
-    /// Records that a peer has answered in the current term, so it is alive and follows this leader. Returns its index in `peers`, or `None` if it is no peer or this replica is not the leader.
+    /// Records that a peer has answered in the current term, so it is alive and follows this
+    /// leader. Returns its index in `peers`, or `None` if it is no peer or this replica is not the
+    /// leader.
     pub(super) fn on_peer_heard(
         &mut self,
         from: ReplicaId,
@@ -342,7 +357,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         round: u64,
         out: &mut RaftOutbox<C, S>,
     ) {
-        // No follower can match more than the leader's log, but after a disk fault a reply might claim so.
+        // No follower can match more than the leader's log, but after a disk fault a reply might
+        // claim so.
         let match_index = match_index.min(self.storage.log.last_index());
         let peer = &mut self.leadership.peers[peer_index];
         let has_advanced = match_index > peer.match_index;
@@ -353,7 +369,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         peer.next_index = peer.next_index.max(peer.match_index.next());
         match peer.progress {
             Progress::Probe { .. } if round >= peer.backtrack_round => {
-                // The probe succeeded: the logs match up to `match_index`, whatever was guessed before.
+                // The probe succeeded: the logs match up to `match_index`, whatever was guessed
+                // before.
                 peer.next_index = peer.match_index.next();
                 peer.progress = Progress::Replicate;
             }
@@ -378,9 +395,12 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Handles a rejected append by backtracking to where the logs may match.
     ///
-    /// Only replies to messages sent since the last backtrack count. Otherwise a mix of accepted and rejected replies to many small reordered messages would move `next_index` back and forth, and each move would resend everything, so the traffic would grow without bound.
+    /// Only replies to messages sent since the last backtrack count. Otherwise a mix of accepted
+    /// and rejected replies to many small reordered messages would move `next_index` back and
+    /// forth, and each move would resend everything, so the traffic would grow without bound.
     ///
-    /// A peer whose log ends before the leader's begins can only catch up from the snapshot (paper section 7), even if it had acknowledged more entries and its disk has lost them.
+    /// A peer whose log ends before the leader's begins can only catch up from the snapshot (paper
+    /// section 7), even if it had acknowledged more entries and its disk has lost them.
     fn on_rejected(
         &mut self,
         peer_index: usize,
@@ -392,7 +412,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         let base = self.storage.log.base_index();
         let needs_snapshot = hint.is_some_and(|(index, _)| index < base);
         let peer = &mut self.leadership.peers[peer_index];
-        // The peer refuses an append that was sent after it had acknowledged the previous entry, so its disk has lost that entry.
+        // The peer refuses an append that was sent after it had acknowledged the previous entry, so
+        // its disk has lost that entry.
         if prev <= peer.match_index && round > peer.matched_round {
             peer.match_index = Index::ZERO;
         }
@@ -411,7 +432,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             (Some((index, term)), _) => {
                 self.storage.log.conflict_by_term(index, term).min(prev.previous())
             }
-            // The peer's `match_index` is known, so a message was merely lost or reordered, and no search is needed.
+            // The peer's `match_index` is known, so a message was merely lost or reordered, and no
+            // search is needed.
             (None, Progress::Replicate) if peer.match_index > Index::ZERO => peer.match_index,
             (None, _) => prev.previous(),
         };

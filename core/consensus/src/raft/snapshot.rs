@@ -18,7 +18,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
     }
 
-    /// Asks the host for a snapshot if one is due. Waits while a peer is being sent the previous snapshot, because the transfer would restart.
+    /// Asks the host for a snapshot if one is due. Waits while a peer is being sent the previous
+    /// snapshot, because the transfer would restart.
     pub(super) fn ask_for_snapshot(&self, out: &mut RaftOutbox<C, S>) {
         let interval = self.params.snapshot_entries;
         if interval == 0 || self.last_applied.since(self.snapshot_index()) < interval {
@@ -62,9 +63,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         awaited.fold(trailing, Index::min).max(self.storage.log.base_index())
     }
 
-    /// Keeps the log for a peer that has installed the snapshot up to `index`, if many entries were appended meanwhile.
+    /// Keeps the log for a peer that has installed the snapshot up to `index`, if many entries were
+    /// appended meanwhile.
     ///
-    /// The peer would otherwise need one snapshot after another. A peer that falls twice as far behind is served sooner by a snapshot, which bounds the log.
+    /// The peer would otherwise need one snapshot after another. A peer that falls twice as far
+    /// behind is served sooner by a snapshot, which bounds the log.
     fn retain_entries_after(&mut self, peer_index: usize, index: Index) {
         let backlog = self.storage.log.last_index().since(index);
         let peer = &mut self.leadership.peers[peer_index];
@@ -75,7 +78,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Sends the next snapshot chunk that a peer lacks. Until it is acknowledged, the chunk also serves as the heartbeat.
+    /// Sends the next snapshot chunk that a peer lacks. Until it is acknowledged, the chunk also
+    /// serves as the heartbeat.
     pub(super) fn send_snapshot(&mut self, peer_index: usize, out: &mut RaftOutbox<C, S>) {
         let snapshot = self
             .storage
@@ -137,7 +141,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Handles a snapshot chunk. After the last chunk, the snapshot replaces the log up to its last included entry.
+    /// Handles a snapshot chunk. After the last chunk, the snapshot replaces the log up to its last
+    /// included entry.
     pub(super) fn on_install_snapshot(
         &mut self,
         from: ReplicaId,

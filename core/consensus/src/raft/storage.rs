@@ -4,7 +4,8 @@ use super::Log;
 use crate::{Entries, Index, Membership, Term};
 use switchyard_base::ids::ReplicaId;
 
-/// A snapshot of the state machine, with the metadata needed to continue the log after it (Raft paper, section 7).
+/// A snapshot of the state machine, with the metadata needed to continue the log after it (Raft
+/// paper, section 7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot<S> {
@@ -34,7 +35,8 @@ pub struct Storage<C, S> {
     pub voted_for: Option<ReplicaId>,
     /// The log.
     pub log: Log<C>,
-    /// The snapshot that replaces the compacted entries. Its last index is at least the log's base index.
+    /// The snapshot that replaces the compacted entries. Its last index is at least the log's base
+    /// index.
     pub snapshot: Option<Snapshot<S>>,
 }
 
@@ -62,7 +64,8 @@ pub enum Write<C, S> {
         /// The entries.
         entries: Entries<C>,
     },
-    /// Stores a snapshot. A log that contains the snapshot's last entry is compacted up to `base`; any other log is discarded.
+    /// Stores a snapshot. A log that contains the snapshot's last entry is compacted up to `base`;
+    /// any other log is discarded.
     Snapshot {
         /// The snapshot.
         snapshot: Snapshot<S>,
@@ -95,12 +98,14 @@ impl<C: Clone, S: Clone> Storage<C, S> {
         }
     }
 
-    /// Returns the latest stored membership and its log index, or `initial` at index 0 if none is stored.
+    /// Returns the latest stored membership and its log index, or `initial` at index 0 if none is
+    /// stored.
     pub fn membership(&self, initial: Membership) -> (Index, Membership) {
         self.log.membership().unwrap_or_else(|| self.membership_before_log(initial))
     }
 
-    /// Returns the membership in effect at `index` and the log index that set it. `index` must be in the log or be the snapshot's last index.
+    /// Returns the membership in effect at `index` and the log index that set it. `index` must be
+    /// in the log or be the snapshot's last index.
     pub fn membership_at(&self, index: Index, initial: Membership) -> (Index, Membership) {
         self.log.membership_at(index).unwrap_or_else(|| self.membership_before_log(initial))
     }

@@ -10,7 +10,8 @@ use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
 /// The maximum length of a lease, in heartbeat intervals.
 const LEASE_HEARTBEATS_MAX: u64 = 10_000;
 
-/// The default of `transfer_timeout`, in milliseconds. This value is a sentinel that selects `election_timeout_max`.
+/// The default of `transfer_timeout`, in milliseconds. This value is a sentinel that selects
+/// `election_timeout_max`.
 const DEFAULT_TRANSFER_TIMEOUT_MS: u64 = 300;
 
 /// The entry for Raft in the table of selectable protocols.
@@ -88,7 +89,8 @@ fn plan(values: &Values) -> Plan {
     let rules = Rules::from_values(values.by_key(PARAMS));
     let values = values.by_key(PARAMS);
     let number = |key| values.integer(key) as u64;
-    // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs encode default values too, so the old default remains as the sentinel for "not set".
+    // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs
+    // encode default values too, so the old default remains as the sentinel for "not set".
     let transfer_timeout = match values.duration("transfer_timeout") {
         unset if unset == Duration::from_millis(DEFAULT_TRANSFER_TIMEOUT_MS) => {
             values.duration("election_timeout_max")
@@ -187,8 +189,8 @@ mod tests {
         assert_eq!(plan.check(), Ok(()));
     }
 
-    /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer"
-    /// (dissertation section 3.10).
+    /// "If leadership transfer does not complete after about an election timeout, the prior leader
+    /// aborts the transfer" (dissertation section 3.10).
     #[test]
     fn transfer_timeout_defaults_to_the_election_timeout() {
         let long = ControlPolicy::new("raft")

@@ -138,7 +138,8 @@ fn membership_comes_from_the_latest_remaining_entry() {
     assert_eq!(storage.membership(members(2)), (Index(2), members(3)));
 }
 
-/// Checks the cases published by etcd's raft: the highest index up to `index` whose term is at most `term`.
+/// Checks the cases published by etcd's raft: the highest index up to `index` whose term is at most
+/// `term`.
 #[test]
 fn conflict_by_term() {
     for (index, term, expected) in
@@ -180,7 +181,8 @@ fn take_first_message(out: &mut Outbox<Server>) -> Option<Message<u32, ()>> {
     })
 }
 
-/// Replicates from a leader to a follower until their logs agree. Returns the `prev_log_index` and the rejection hint of each append.
+/// Replicates from a leader to a follower until their logs agree. Returns the `prev_log_index` and
+/// the rejection hint of each append.
 fn probes(
     leader_log: &[u64],
     follower_log: &[u64],
@@ -213,7 +215,8 @@ fn probes(
     probes
 }
 
-/// Checks the two cases that etcd's raft publishes, which take one probe per term. Without fast backtracking it takes one probe per entry.
+/// Checks the two cases that etcd's raft publishes, which take one probe per term. Without fast
+/// backtracking it takes one probe per entry.
 #[test]
 fn fast_backtracking_skips_a_term_at_a_time() {
     let fast = Params { fast_backtracking: true, ..Params::paper() };
@@ -224,7 +227,8 @@ fn fast_backtracking_skips_a_term_at_a_time() {
     assert_eq!(probes(&[1, 2, 2, 4, 4, 4, 4], &follower, Params::paper()), slow);
 }
 
-/// Replicates three proposals. Returns the leader, the follower, a transcript of all messages and responses, and the number of other effects.
+/// Replicates three proposals. Returns the leader, the follower, a transcript of all messages and
+/// responses, and the number of other effects.
 fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
     let leader_role =
         SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };

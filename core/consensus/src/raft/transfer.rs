@@ -1,6 +1,7 @@
 //! Leadership transfer (Ongaro's dissertation, section 3.10).
 //!
-//! The leader stops accepting proposals, brings the target up to date, and asks it to campaign at once. Voters consider the target's request even if they still hear from the leader.
+//! The leader stops accepting proposals, brings the target up to date, and asks it to campaign at
+//! once. Voters consider the target's request even if they still hear from the leader.
 
 use super::{Campaign, Message, Raft, RaftOutbox, Timer, TransferStep, Why};
 use crate::{Refusal, RequestId, Response, Role, Term, Value};

@@ -60,7 +60,8 @@ pub enum Timer {
     Start,
     /// The timeout for hearing from the primary, or for a view change to make progress.
     Failure,
-    /// The interval at which the primary sends heartbeats, and a view change or a recovery repeats its request.
+    /// The interval at which the primary sends heartbeats, and a view change or a recovery repeats
+    /// its request.
     Heartbeat,
 }
 

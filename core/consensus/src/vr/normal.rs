@@ -52,7 +52,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.log.append(entries);
     }
 
-    /// Handles any message from the primary of `view`. Returns whether this replica is already a backup in that view.
+    /// Handles any message from the primary of `view`. Returns whether this replica is already a
+    /// backup in that view.
     fn on_primary_message(
         &mut self,
         primary: ReplicaId,
@@ -64,8 +65,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         }
         self.params.common.set_timeout(Timer::Failure, out);
         if !self.is_normal_in(view) {
-            // The view change may have replaced what is not committed. The old log stays until the new one is here,
-            // because the next view change may need it.
+            // The view change may have replaced what is not committed. The old log stays until the
+            // new one is here, because the next view change may need it.
             out.note(Why::MissedView { view, op: self.log.commit() });
             self.advance_view(view, out);
             out.send(primary, Message::GetState { view, op: self.log.commit() });
@@ -140,7 +141,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.waiting.advance(self.log.commit(), out);
     }
 
-    /// Sends heartbeats. A backup that lacks an uncommitted operation is sent the last operation again, and then asks for any earlier ones.
+    /// Sends heartbeats. A backup that lacks an uncommitted operation is sent the last operation
+    /// again, and then asks for any earlier ones.
     pub(super) fn on_heartbeat(&self, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
         let last = self.log.last();

@@ -1,4 +1,5 @@
-//! The profile of Viewstamped Replication: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
+//! The profile of Viewstamped Replication: its terminology, the reasons for its decisions, and the
+//! deliberate bugs (mistakes) that can be enabled.
 
 use super::term;
 use crate::Milestone::{Became, Committed, Other, Voted};

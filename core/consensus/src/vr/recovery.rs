@@ -43,7 +43,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         out: &mut Outbox<Self>,
     ) {
         if view > self.numbers.view {
-            // The sender has permanently left this replica's view, and can only recover into `view` or a later one.
+            // The sender has permanently left this replica's view, and can only recover into `view`
+            // or a later one.
             self.change_view(view, out);
         } else if self.mode == Mode::Normal {
             let state = self.is_primary().then(|| self.state_after(Index::ZERO));
@@ -69,7 +70,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         if let Some(state) = state {
             self.responses.offer(view, state);
         }
-        // The responders must intersect every majority that this replica may have been part of: f + 1 of 2f + 1.
+        // The responders must intersect every majority that this replica may have been part of: f +
+        // 1 of 2f + 1.
         let has_quorum = !self.group.is_majority(self.group.all.difference(quorum))
             && latest >= self.numbers.view;
         if let Some((view, state)) =

@@ -14,7 +14,8 @@ pub(super) struct Responses<C, S> {
     pub answered: ReplicaSet,
     /// The highest view in a `RecoveryResponse`.
     pub highest_view: u64,
-    /// The most up-to-date log received, with its view and the highest commit number of any response.
+    /// The most up-to-date log received, with its view and the highest commit number of any
+    /// response.
     pub best_log: Option<(u64, State<C, S>)>,
 }
 
@@ -46,7 +47,8 @@ impl<C, S> Responses<C, S> {
 }
 
 impl<C: Value, S: Value> Vr<C, S> {
-    /// Moves to `view`, so that no operation of an earlier view is prepared any more, even after a crash.
+    /// Moves to `view`, so that no operation of an earlier view is prepared any more, even after a
+    /// crash.
     pub(super) fn advance_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.mode = Mode::ViewChange;
         self.waiting.abandon(out);
@@ -76,7 +78,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.send_log(out);
     }
 
-    /// Joins the change to `view` if that is a later view. Returns whether the replica is now changing to `view`.
+    /// Joins the change to `view` if that is a later view. Returns whether the replica is now
+    /// changing to `view`.
     fn join_change(&mut self, view: u64, out: &mut Outbox<Self>) -> bool {
         if view > self.numbers.view {
             self.change_view(view, out);
@@ -154,7 +157,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.adopt_state(state, out);
     }
 
-    /// Starts acting as primary or backup in a view whose log is installed. For a primary, `quorum` holds the replicas among whose logs it chose.
+    /// Starts acting as primary or backup in a view whose log is installed. For a primary, `quorum`
+    /// holds the replicas among whose logs it chose.
     pub(super) fn begin_view(&mut self, quorum: ReplicaSet, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
         if !self.is_primary() {

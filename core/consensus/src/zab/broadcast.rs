@@ -1,4 +1,5 @@
-//! Zab's broadcast phase, with `Propose`, `Ack` and `Commit` (phase 3 of the Zab paper, DSN 2011), and the heartbeats by which leader and followers detect each other's failure.
+//! Zab's broadcast phase, with `Propose`, `Ack` and `Commit` (phase 3 of the Zab paper, DSN 2011),
+//! and the heartbeats by which leader and followers detect each other's failure.
 
 use super::{Message, Mistake, Phase, Timer, Why, Write, Zab, Zxid};
 use crate::serve::{CommitWaiters, Serve};

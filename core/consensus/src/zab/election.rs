@@ -1,6 +1,8 @@
 //! Fast leader election. It only picks a prospective leader: safety rests on the phases after it.
 //!
-//! ZooKeeper's connections break in both directions at once. Here a replica may be able to send while it hears nothing, so two rules are added: a candidate that did not answer is passed over, and new rounds cannot keep a vote from settling (becoming final).
+//! ZooKeeper's connections break in both directions at once. Here a replica may be able to send
+//! while it hears nothing, so two rules are added: a candidate that did not answer is passed over,
+//! and new rounds cannot keep a vote from settling (becoming final).
 
 use super::{Followers, Message, Mistake, Phase, Timer, Vote, Why, Zab};
 use crate::{Outbox, ReplicaSet, Term, Value};
@@ -13,7 +15,8 @@ pub(super) struct Election {
     pub vote: Vote,
     /// The other replicas with the same vote.
     pub agreeing: ReplicaSet,
-    /// Whether the vote has a majority and is waiting for `Timer::Settle`, in case a better vote arrives.
+    /// Whether the vote has a majority and is waiting for `Timer::Settle`, in case a better vote
+    /// arrives.
     settling: bool,
 }
 
@@ -24,7 +27,8 @@ impl Election {
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
-    /// Returns the epoch by which a history is ranked: `current_epoch`, unless the deliberate bug `ZxidOnly` ignores it.
+    /// Returns the epoch by which a history is ranked: `current_epoch`, unless the deliberate bug
+    /// `ZxidOnly` ignores it.
     pub(super) fn effective_epoch(&self, current_epoch: Term) -> Term {
         if self.params.mistake == Some(Mistake::ZxidOnly) { Term(0) } else { current_epoch }
     }
@@ -37,7 +41,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         }
     }
 
-    /// Leaves the current role and enters discovery under `leader`, or the election if `leader` is `None`.
+    /// Leaves the current role and enters discovery under `leader`, or the election if `leader` is
+    /// `None`.
     pub(super) fn switch_leader(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
         self.phase = if leader.is_some() { Phase::Discovery } else { Phase::Election };
         self.leader = leader;

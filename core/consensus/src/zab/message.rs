@@ -17,7 +17,8 @@ pub struct Zxid {
 }
 
 impl Zxid {
-    /// Returns the zxid that comes `count` transactions after this one, in `epoch`. The counter restarts if the epoch differs.
+    /// Returns the zxid that comes `count` transactions after this one, in `epoch`. The counter
+    /// restarts if the epoch differs.
     #[must_use]
     pub fn plus(self, epoch: Term, count: usize) -> Self {
         Self { epoch, counter: if self.epoch == epoch { self.counter } else { 0 } + count as u64 }
@@ -61,7 +62,8 @@ pub enum Message<C, S> {
     Vote { round: u64, vote: Vote },
     /// A leader's answer to a vote.
     Leading,
-    /// An announcement that the host has chosen the sender to lead, which skips the election. Models the paper's leader oracle.
+    /// An announcement that the host has chosen the sender to lead, which skips the election.
+    /// Models the paper's leader oracle.
     Nominate,
     /// A follower's last promised epoch, sent to its prospective leader (CEPOCH).
     FollowerInfo { accepted_epoch: Term },

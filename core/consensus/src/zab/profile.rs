@@ -1,4 +1,5 @@
-//! The profile of Zab: its terminology, the reasons for its decisions, and the deliberate bugs (mistakes) that can be enabled.
+//! The profile of Zab: its terminology, the reasons for its decisions, and the deliberate bugs
+//! (mistakes) that can be enabled.
 
 use super::Zxid;
 use crate::Milestone::{Became, Committed, Other, Voted};

@@ -1,4 +1,5 @@
-//! Discovery and synchronization, in which a majority agrees on a new epoch and one history (phases 1 and 2 of the Zab paper, DSN 2011).
+//! Discovery and synchronization, in which a majority agrees on a new epoch and one history (phases
+//! 1 and 2 of the Zab paper, DSN 2011).
 
 use super::{History, Message, Mistake, Phase, Timer, Why, Write, Zab};
 use crate::{Index, Outbox, ReplicaSet, Term, Value};
@@ -41,7 +42,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         if epoch != self.accepted_epoch {
             return self.give_up(epoch, self.accepted_epoch, out);
         }
-        // Within an epoch a history only grows: a late `NewLeader` must not remove acknowledged proposals.
+        // Within an epoch a history only grows: a late `NewLeader` must not remove acknowledged
+        // proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
             out.note(Why::TookHistory { epoch, zxid: history.last });
             let history = if self.params.mistake == Some(Mistake::NoTruncation) {
@@ -90,7 +92,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         History { log: self.history.suffix_after(Index::ZERO), last: self.last_zxid }
     }
 
-    /// Returns this replica's history extended by the entries of `leader_history` that have later zxids. This reproduces the bug ZOOKEEPER-1154: a DIFF without its TRUNC.
+    /// Returns this replica's history extended by the entries of `leader_history` that have later
+    /// zxids. This reproduces the bug ZOOKEEPER-1154: a DIFF without its TRUNC.
     fn extended_history(&self, leader_history: History<C, S>) -> History<C, S> {
         let mut log = self.full_history().log;
         let epoch = self.history.log().last_term();
@@ -159,7 +162,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         }
     }
 
-    /// Registers a follower that has promised this epoch, and sends it the history if that is already chosen.
+    /// Registers a follower that has promised this epoch, and sends it the history if that is
+    /// already chosen.
     fn connect(&mut self, follower: ReplicaId, out: &mut Outbox<Self>) {
         self.followers.connected = self.followers.connected.with(follower);
         if self.phase > Phase::Discovery {
@@ -249,7 +253,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.await_followers(out);
-        // The first ping is sent one heartbeat interval from now, so its replies may miss the first quorum check. Count the followers that have just answered instead.
+        // The first ping is sent one heartbeat interval from now, so its replies may miss the first
+        // quorum check. Count the followers that have just answered instead.
         self.followers.heard = self.followers.synchronized;
         self.unresponsive = ReplicaSet::EMPTY;
     }

@@ -1,6 +1,8 @@
-//! Tests of Raft on small clusters: each claim of the paper, and its safety and liveness under random faults.
+//! Tests of Raft on small clusters: each claim of the paper, and its safety and liveness under
+//! random faults.
 //!
-//! The clusters are independent of the simulator. Replicas, disks, messages and timers are directly accessible, and a test or a random seed decides what happens next.
+//! The clusters are independent of the simulator. Replicas, disks, messages and timers are directly
+//! accessible, and a test or a random seed decides what happens next.
 
 mod machine;
 mod checker;

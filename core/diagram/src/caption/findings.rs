@@ -1,4 +1,5 @@
-//! Sentences that explain violations of the weaker consistency models, of fencing and of transaction isolation.
+//! Sentences that explain violations of the weaker consistency models, of fencing and of
+//! transaction isolation.
 
 use crate::Language;
 use crate::labels::{Labels, key_name};
@@ -9,7 +10,8 @@ use switchyard_text::{count, translate};
 /// The maximum number of steps of a cycle that are described.
 const STEPS_MAX: usize = 8;
 
-/// Returns the findings without repeated cycles. One cycle can exhibit several anomalies, of which only the first, most specific one is kept.
+/// Returns the findings without repeated cycles. One cycle can exhibit several anomalies, of which
+/// only the first, most specific one is kept.
 pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     let repeats = |finding: &Finding, earlier: &Finding| match (finding, earlier) {
         (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: earlier_edges, .. }) => {
@@ -184,7 +186,8 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
     vec![reason]
 }
 
-/// Returns a question and an answer that explain one dependency of a cycle. A transaction is named after its client, unless that client has another transaction in the cycle.
+/// Returns a question and an answer that explain one dependency of a cycle. A transaction is named
+/// after its client, unless that client has another transaction in the cycle.
 fn explain_edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
     let language = labels.language;
     let key = key_name(&edge.key);

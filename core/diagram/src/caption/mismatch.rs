@@ -1,4 +1,5 @@
-//! Sentences that explain a mismatch, which is an operation that fits into no valid order, and why each possible source of its value is ruled out.
+//! Sentences that explain a mismatch, which is an operation that fits into no valid order, and why
+//! each possible source of its value is ruled out.
 
 use crate::Scale;
 use crate::labels::Labels;
@@ -6,7 +7,8 @@ use switchyard_history::verdict::{Alternative, Mismatch, Obstacle};
 use switchyard_history::{Action, Consistency, Model, Value, Verdict};
 use switchyard_text::{count, translate};
 
-/// Returns the source of the value that a reader would suspect first: the nearest write that was early enough, else a failed one, else a late one.
+/// Returns the source of the value that a reader would suspect first: the nearest write that was
+/// early enough, else a failed one, else a late one.
 pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&Alternative> {
     mismatch.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
         Obstacle::TooLate => 0,
@@ -15,7 +17,8 @@ pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&Alternative> {
     })
 }
 
-/// Returns a clause for the headline, about the likeliest source of the mismatched operation's value.
+/// Returns a clause for the headline, about the likeliest source of the mismatched operation's
+/// value.
 pub(super) fn headline(labels: &Labels, mismatch: &Mismatch) -> String {
     let language = labels.language;
     let index = mismatch.operation;
@@ -244,7 +247,8 @@ fn counterargument(
     }
 }
 
-/// Returns whether `mismatch` lists every write of `needed_value`. For a value that is written often, it lists only the nearest writes.
+/// Returns whether `mismatch` lists every write of `needed_value`. For a value that is written
+/// often, it lists only the nearest writes.
 fn names_every_source(labels: &Labels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
     let is_named =

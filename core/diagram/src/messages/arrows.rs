@@ -28,7 +28,8 @@ enum End {
     Never,
 }
 
-/// Returns an arrow for each message of `scene`. Messages whose labels begin with the same word share a colour.
+/// Returns an arrow for each message of `scene`. Messages whose labels begin with the same word
+/// share a colour.
 pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Arrow> {
     let mut kinds: Vec<&str> = Vec::new();
     let mut arrows = Vec::new();
@@ -43,7 +44,8 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         kinds.extend((kind_index.is_none() && !kind.is_empty()).then_some(kind));
         let start = columns.x(scene.column(message.from));
         let target = columns.x(scene.column(message.to));
-        // An arrow with only one visible end is drawn as a short stub. The stubs of a broadcast coincide, one to each side.
+        // An arrow with only one visible end is drawn as a short stub. The stubs of a broadcast
+        // coincide, one to each side.
         let stub = ((target - start).signum() * (columns.width * 0.3).min(30.0), STUB_DROP);
         let height = |event| layout.event_y.get(&event).copied();
         let (from, to, end) = match (height(Event::Send(index)), height(Event::Arrive(index))) {
@@ -91,12 +93,14 @@ impl Arrow {
         matches!(self.end, End::Arrives | End::Returns)
     }
 
-    /// Returns the arrow's start point. The messages of a broadcast share it and need only one label.
+    /// Returns the arrow's start point. The messages of a broadcast share it and need only one
+    /// label.
     pub fn origin(&self) -> (f64, f64) {
         self.from
     }
 
-    /// Draws `label` just above the arrow, as close to the sender as free space allows. Returns whether it was drawn.
+    /// Draws `label` just above the arrow, as close to the sender as free space allows. Returns
+    /// whether it was drawn.
     pub fn label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
         let label = FONT.truncate(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
         let dx = self.to.0 - self.from.0;

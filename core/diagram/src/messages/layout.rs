@@ -1,6 +1,8 @@
 //! The vertical layout of a space-time diagram.
 //!
-//! The y axis preserves the order of times but not their scale. Each instant starts below everything of the previous one, and is as tall as its labels require. Within an instant, an arrival comes before the events that it causes.
+//! The y axis preserves the order of times but not their scale. Each instant starts below
+//! everything of the previous one, and is as tall as its labels require. Within an instant, an
+//! arrival comes before the events that it causes.
 
 use super::notes::{self, Note};
 use super::scene::{Columns, Scene};
@@ -123,7 +125,8 @@ pub(super) fn lay_out(
     layout
 }
 
-/// Returns the lane, text and severity of a mark or of a span's beginning. A span's duration comes first, because a long text is truncated.
+/// Returns the lane, text and severity of a mark or of a span's beginning. A span's duration comes
+/// first, because a long text is truncated.
 fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, String, Severity) {
     match event {
         Event::Mark(index) => {
@@ -144,7 +147,8 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
 
 fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let (from, to) = scene.window;
-    // Messages that arrive at the instant at which they are sent form a causal chain, in list order.
+    // Messages that arrive at the instant at which they are sent form a causal chain, in list
+    // order.
     let instant = scene
         .messages
         .iter()
@@ -169,7 +173,8 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         events
             .extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
     }
-    // A mark or span follows the last message of the chain that reaches its lane, or else precedes the chain.
+    // A mark or span follows the last message of the chain that reaches its lane, or else precedes
+    // the chain.
     let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
         Some(&message) => (at, Phase::Chain, message, event),
         None => (at, Phase::Notes, 0, event),

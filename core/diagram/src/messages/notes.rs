@@ -17,7 +17,8 @@ pub(super) struct Note {
     anchor_x: Option<f64>,
 }
 
-/// Lays out a note centred on its lane, or as one line beside it if the lanes are too close. The note goes below the `free_y` of every column that it overlaps, and advances them.
+/// Lays out a note centred on its lane, or as one line beside it if the lanes are too close. The
+/// note goes below the `free_y` of every column that it overlaps, and advances them.
 pub(super) fn lay_out(
     columns: Columns,
     column: usize,

@@ -11,10 +11,12 @@ const LANES_MAX: usize = 40;
 /// The number of lanes up to which idle lanes are shown too.
 const FEW_LANES: usize = 7;
 const LANE_WIDTH_MIN: f64 = 30.0;
-/// The number of undelivered messages above which they are omitted, because they would hide the delivered ones.
+/// The number of undelivered messages above which they are omitted, because they would hide the
+/// delivered ones.
 const UNDELIVERED_MAX: usize = 40;
 
-/// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and spans refer to.
+/// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and
+/// spans refer to.
 pub(super) struct Scene<'r> {
     pub window: (i64, i64),
     pub full_range: (i64, i64),
@@ -22,7 +24,8 @@ pub(super) struct Scene<'r> {
     pub lanes: Vec<usize>,
     pub messages: Vec<&'r Message>,
     pub marks: Vec<&'r Mark>,
-    /// The index in `messages` of the message that caused each of `marks`. Empty if the recording has no causes.
+    /// The index in `messages` of the message that caused each of `marks`. Empty if the recording
+    /// has no causes.
     pub causes: Vec<Option<usize>>,
     pub spans: Vec<&'r Span>,
     /// The time of the violation, if that is within the window.
@@ -145,7 +148,8 @@ impl<'r> Scene<'r> {
         self.lanes.partition_point(|shown| *shown < lane)
     }
 
-    /// Returns the arrival time of `message`, unless it never arrives or does so after the visible time range.
+    /// Returns the arrival time of `message`, unless it never arrives or does so after the visible
+    /// time range.
     pub fn arrival(&self, message: &Message) -> Option<i64> {
         message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
     }

@@ -47,7 +47,8 @@ fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
     (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
 }
 
-/// Routes an arrow between two bars. Downward arrows attach left of centre and upward arrows right of centre, so that opposite arrows do not merge.
+/// Routes an arrow between two bars. Downward arrows attach left of centre and upward arrows right
+/// of centre, so that opposite arrows do not merge.
 fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
     let source = from.area;
     let target = to.area;

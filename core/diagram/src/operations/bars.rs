@@ -11,7 +11,8 @@ pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The maximum number of text lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
-/// The number of bars up to which a label may put its verb above its value, provided there are at most a quarter as many rows.
+/// The number of bars up to which a label may put its verb above its value, provided there are at
+/// most a quarter as many rows.
 const FEW_BARS: usize = 40;
 
 /// The appearance of a bar. Each kind differs from the others in more than its colour.
@@ -105,7 +106,8 @@ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<St
     }
 }
 
-/// Returns the area for a bar's label. If the violation line crosses the bar, this is the wider side.
+/// Returns the area for a bar's label. If the violation line crosses the bar, this is the wider
+/// side.
 fn label_area(scene: &Scene, bar: &Bar) -> Area {
     let area = bar.area;
     match scene

@@ -1,4 +1,5 @@
-//! Faults with a duration, such as a pause, drawn along the row of the affected client to explain why it is inactive.
+//! Faults with a duration, such as a pause, drawn along the row of the affected client to explain
+//! why it is inactive.
 
 use super::JudgedHistory;
 use super::scene::Scene;

@@ -9,7 +9,8 @@ use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict
 /// The maximum number of arrows in a picture.
 const LINKS_MAX: usize = 24;
 
-/// Data derived from a history and its verdict for drawing. Every `usize` is an index into the history's operations.
+/// Data derived from a history and its verdict for drawing. Every `usize` is an index into the
+/// history's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct HistoryIndex {
     /// The history's keys: that of the first violating operation, then the others in sorted order.
@@ -112,7 +113,8 @@ impl HistoryIndex {
     }
 }
 
-/// Returns a colour for each operation. The values of each key cycle through the palette in order of first appearance. The initial value is grey.
+/// Returns a colour for each operation. The values of each key cycle through the palette in order
+/// of first appearance. The initial value is grey.
 fn colours(history: &History) -> Vec<Colour> {
     let mut keys: BTreeMap<&Value, BTreeMap<&Value, Colour>> = BTreeMap::new();
     let mut colours = Vec::with_capacity(history.operations.len());
@@ -140,7 +142,8 @@ fn value(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// Maps each write to the fencing token that its client acquired last, and to the acquiring operation.
+/// Maps each write to the fencing token that its client acquired last, and to the acquiring
+/// operation.
 fn tokens(history: &History) -> BTreeMap<usize, (i64, usize)> {
     let mut held = BTreeMap::new();
     let mut tokens = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! The order that the checker found, drawn as points on the operations' bars, and the object's value along that order, drawn as a coloured band.
+//! The order that the checker found, drawn as points on the operations' bars, and the object's
+//! value along that order, drawn as a coloured band.
 
 use super::JudgedHistory;
 use super::bars::changes_state;
@@ -28,7 +29,9 @@ pub(super) struct Interval {
     labels: [String; 2],
 }
 
-/// Returns `verdict` with its order stripped of the reads that are answered after the mismatched operation. The search includes them because they fit, but their results are unknown at the time of the violation, and the order is valid without them.
+/// Returns `verdict` with its order stripped of the reads that are answered after the mismatched
+/// operation. The search includes them because they fit, but their results are unknown at the time
+/// of the violation, and the order is valid without them.
 pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
     let mut verdict = verdict.clone();
     if let Some(violation_time) =
@@ -44,7 +47,9 @@ pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
 
 /// Returns the points within the visible time range, in the verdict's order.
 ///
-/// A verdict's points often share one time. Each is therefore placed midway between the results of two passes, which spread the points to the right and to the left. Both passes preserve the order and keep every point within its bar.
+/// A verdict's points often share one time. Each is therefore placed midway between the results of
+/// two passes, which spread the points to the right and to the left. Both passes preserve the order
+/// and keep every point within its bar.
 pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     let position_of =
         |(bar_index, candidate): (usize, &Bar)| Some((candidate.order_position?, bar_index));
@@ -84,7 +89,8 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     placed.into_iter().zip(ranges).map(point).collect()
 }
 
-/// Replays the verdict's order and returns the segments of the band. Sets the entry in `colours` of each read-only operation to the colour of the state that it observes.
+/// Replays the verdict's order and returns the segments of the band. Sets the entry in `colours` of
+/// each read-only operation to the colour of the state that it observes.
 pub(super) fn band(
     judged: &JudgedHistory,
     scene: &Scene,
@@ -138,7 +144,8 @@ pub(super) fn band(
             let last = band[band.len() - 1].from;
             let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
             colour = judged.index.colours[operation];
-            // Operations without a bar can be numerous and their states long, so their segments get no label and are merged within a pixel.
+            // Operations without a bar can be numerous and their states long, so their segments get
+            // no label and are merged within a pixel.
             match point {
                 Some(_) => band.push(segment(from, colour, &state)),
                 None if from - last < 1.0 && band[band.len() - 1].labels[0].is_empty() => {}

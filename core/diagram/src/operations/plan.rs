@@ -8,7 +8,8 @@ use switchyard_history::Action;
 
 /// The number of bars up to which every bar gets a label, on it or above it.
 const FEW_BARS: usize = 12;
-/// The number of rows above which rows are compact and omit the order numbers, which would double the picture's height.
+/// The number of rows above which rows are compact and omit the order numbers, which would double
+/// the picture's height.
 const FEW_ROWS: usize = 12;
 
 pub(super) struct RowLayout {
@@ -42,7 +43,8 @@ impl RowLayout {
         for (bar_index, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
             let is_mentioned = judged.index.is_mentioned(bar.operation);
             let is_culprit = judged.index.culprits.contains(&bar.operation);
-            // The fill of a bar distinguishes a write from a read, but any other verb has to be spelled out.
+            // The fill of a bar distinguishes a write from a read, but any other verb has to be
+            // spelled out.
             let is_read_or_write = matches!(
                 judged.labels.operation(bar.operation).action,
                 Action::Read | Action::Write(_)

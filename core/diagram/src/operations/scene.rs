@@ -32,7 +32,8 @@ pub(super) struct Scene<'h> {
 pub(super) struct Bar {
     pub operation: usize,
     pub row: usize,
-    /// The operation's position in the verdict's order, counted from 1, and the time at which it takes effect.
+    /// The operation's position in the verdict's order, counted from 1, and the time at which it
+    /// takes effect.
     pub order_position: Option<(usize, Option<i64>)>,
     /// The bar's rectangle. Its y coordinate and height are set later, when the rows are laid out.
     pub area: Area,
@@ -61,7 +62,8 @@ impl<'h> Scene<'h> {
         {
             order_positions[point.operation] = Some((position + 1, point.at));
         }
-        // An unanswered operation never ends, so one called before the window is shown only if the order or the caption uses it.
+        // An unanswered operation never ends, so one called before the window is shown only if the
+        // order or the caption uses it.
         let is_inside = |&operation: &usize| {
             let effect = order_positions[operation].and_then(|(_, at)| at).unwrap_or(i64::MIN);
             let Operation { called, answered, .. } = operations[operation];
@@ -105,7 +107,8 @@ impl<'h> Scene<'h> {
         scene
     }
 
-    /// Sets the horizontal extent of each bar. The bar of an unanswered operation extends to its client's next bar, or to the edge.
+    /// Sets the horizontal extent of each bar. The bar of an unanswered operation extends to its
+    /// client's next bar, or to the edge.
     fn extend_open_bars(&mut self, operations: &[Operation]) {
         let mut next = BTreeMap::new();
         for bar in self.bars.iter_mut().rev() {
@@ -141,7 +144,8 @@ fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, V
     (rows.into_iter().collect(), visible)
 }
 
-/// Builds the time axis, which is to scale unless long pauses would make the bars too narrow. The same bars overlap either way.
+/// Builds the time axis, which is to scale unless long pauses would make the bars too narrow. The
+/// same bars overlap either way.
 fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
     let operations = &judged.labels.history.operations;
     let answered = || {

@@ -1,6 +1,9 @@
 //! Inference of messages from vector clocks.
 //!
-//! If an event's clock has a higher entry for another host than the previous event on its own host had, it has heard from that host, directly or through a third. The message was direct unless the clock of another newly learned event already covers it. The time of an event is the length of the longest causal chain that leads to it.
+//! If an event's clock has a higher entry for another host than the previous event on its own host
+//! had, it has heard from that host, directly or through a third. The message was direct unless the
+//! clock of another newly learned event already covers it. The time of an event is the length of
+//! the longest causal chain that leads to it.
 
 use super::{error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Text, text};
@@ -139,7 +142,8 @@ impl Log {
         Ok(recording)
     }
 
-    /// Returns the events from which `event` directly received a message. If the log lacks the event that a clock entry refers to, the latest earlier event of that host is used.
+    /// Returns the events from which `event` directly received a message. If the log lacks the
+    /// event that a clock entry refers to, the latest earlier event of that host is used.
     fn senders(&self, event: &Event, previous: Option<&Event>) -> Vec<usize> {
         let newly_known = event.clock.iter().filter(|(host, _)| *host != event.host).filter_map(
             |&(host, count)| {

@@ -4,7 +4,8 @@ use super::error;
 use regex_lite::{Regex, RegexBuilder};
 use switchyard_history::{Error, Place};
 
-/// The budget for matching. The worst-case cost per capture group is the compiled expression's size times the text's length, both in bytes.
+/// The budget for matching. The worst-case cost per capture group is the compiled expression's size
+/// times the text's length, both in bytes.
 pub(super) const WORK_MAX: u64 = 16_000_000_000;
 const BYTES_MAX: usize = 64_000;
 const GROUPS_MAX: usize = 24;
@@ -36,7 +37,8 @@ impl Expression {
         })
     }
 
-    /// Deducts the cost of matching `text` from `budget` and returns the regex, or an error if the budget is exhausted.
+    /// Deducts the cost of matching `text` from `budget` and returns the regex, or an error if the
+    /// budget is exhausted.
     pub fn charge(&self, text: &str, budget: &mut u64) -> Result<&Regex, Error> {
         *budget = budget
             .checked_sub(self.bytes * text.len() as u64)
@@ -45,7 +47,8 @@ impl Expression {
     }
 }
 
-/// Escapes the braces that are not part of a repetition count. ShiViz uses JavaScript's regular expressions, in which such braces are literals.
+/// Escapes the braces that are not part of a repetition count. ShiViz uses JavaScript's regular
+/// expressions, in which such braces are literals.
 fn escaped(source: &str) -> String {
     let mut pattern = String::new();
     let mut is_escaped = false;

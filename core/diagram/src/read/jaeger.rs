@@ -1,6 +1,8 @@
-//! A parser for Jaeger traces, as downloaded from its UI or returned by `/api/traces`: `{"data": [TRACE]}`, a list of traces, or a single trace.
+//! A parser for Jaeger traces, as downloaded from its UI or returned by `/api/traces`:
+//! `{"data": [TRACE]}`, a list of traces, or a single trace.
 //!
-//! Spans are converted to the records of [`otlp`]. Jaeger's times are in microseconds. Only the `span.kind` tag and error tags are read.
+//! Spans are converted to the records of [`otlp`]. Jaeger's times are in microseconds. Only the
+//! `span.kind` tag and error tags are read.
 
 use super::otlp::{self, Event, Record, Time};
 use super::{START, error, json_error, sanitised};

@@ -1,6 +1,8 @@
 //! A parser for OpenTelemetry traces in OTLP JSON, as a single object or one object per line.
 //!
-//! Each service becomes a lane, and each span event a mark. A span whose parent is in another service implies a request message. If that parent is a client span that outlasts the child, the child's end implies the reply. Attributes and links are ignored.
+//! Each service becomes a lane, and each span event a mark. A span whose parent is in another
+//! service implies a request message. If that parent is a client span that outlasts the child, the
+//! child's end implies the reply. Attributes and links are ignored.
 
 use super::{START, error, json_error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
@@ -58,7 +60,8 @@ pub(super) struct Record {
     pub kind: Value,
     #[serde(rename = "startTimeUnixNano", alias = "start_time_unix_nano")]
     pub start: Time,
-    /// The end time; `None` for a span that was still open, because Protobuf's JSON omits zero values.
+    /// The end time; `None` for a span that was still open, because Protobuf's JSON omits zero
+    /// values.
     #[serde(default, rename = "endTimeUnixNano", alias = "end_time_unix_nano")]
     pub end: Option<Time>,
     #[serde(default)]
@@ -92,7 +95,8 @@ impl TryFrom<Value> for Time {
     }
 }
 
-/// Returns whether `value` is the given OTLP enum value, which may be written as its number or its name.
+/// Returns whether `value` is the given OTLP enum value, which may be written as its number or its
+/// name.
 fn is_enum_value(value: &Value, number: i64, name: &str) -> bool {
     value.as_i64() == Some(number) || value.as_str() == Some(name)
 }
@@ -214,7 +218,8 @@ fn service(resource: &Value) -> String {
     )
 }
 
-/// Infers messages from parent and child spans in different services. No message arrives before it is sent, even if the services' clocks disagree.
+/// Infers messages from parent and child spans in different services. No message arrives before it
+/// is sent, even if the services' clocks disagree.
 fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
     let pairs = || records.iter().zip(spans);
     let by_id: BTreeMap<_, _> =

@@ -1,4 +1,5 @@
-//! A recording as a file: JSON with a line for each mark, span and message. `switchyard test` writes it.
+//! A recording as a file: JSON with a line for each mark, span and message. `switchyard test`
+//! writes it.
 //!
 //! ```text
 //! {"switchyard_recording":1,"lanes":["n0","n1"],"facts":[],"broken":[9,"n1 lacks 7.","n1 lacks 7."],
@@ -6,7 +7,8 @@
 //! "messages":[[FROM,TO,SENT,ARRIVED or null,"label"]]}
 //! ```
 //!
-//! Times are in microseconds. The file contains only data: it names no program to run, and has no operation history.
+//! Times are in microseconds. The file contains only data: it names no program to run, and has no
+//! operation history.
 
 use super::{START, error, json_error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty};
@@ -24,7 +26,8 @@ const SEVERITIES: [(&str, Severity); 4] = [
 const TIME_MAX: i64 = 1 << 53;
 
 impl Recording {
-    /// Serialises the lanes, marks, spans, messages, violation and facts in a format that [`read`](crate::read()) accepts. Times must be in microseconds.
+    /// Serialises the lanes, marks, spans, messages, violation and facts in a format that
+    /// [`read`](crate::read()) accepts. Times must be in microseconds.
     pub fn to_json(&self) -> String {
         fn lines<T>(items: &[T], row: impl Fn(&T) -> Value) -> String {
             items.iter().map(|item| format!("\n{}", row(item))).collect::<Vec<_>>().join(",")

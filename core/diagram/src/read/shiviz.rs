@@ -1,8 +1,12 @@
 //! A parser for ShiViz logs, in which each event has a host, a vector clock in JSON, and a text.
 //!
-//! The first line may be a regular expression with the groups `host`, `clock` and `event`, and the second line may then be one that separates executions. Otherwise the host is the word before the clock, and the text is after the clock, on the line above, or, if the log begins with a clock as GoVector's does, on the line below.
+//! The first line may be a regular expression with the groups `host`, `clock` and `event`, and the
+//! second line may then be one that separates executions. Otherwise the host is the word before the
+//! clock, and the text is after the clock, on the line above, or, if the log begins with a clock as
+//! GoVector's does, on the line below.
 //!
-//! A banner such as `=== Execution #2 ===` separates executions only if a host's counter restarts after it. GoVector writes a banner into the file of each host, and those files are concatenated.
+//! A banner such as `=== Execution #2 ===` separates executions only if a host's counter restarts
+//! after it. GoVector writes a banner into the file of each host, and those files are concatenated.
 
 use super::clocks::{Clock, Log};
 use super::expression::{Expression, WORK_MAX};
@@ -17,7 +21,8 @@ use switchyard_history::{Error, Place};
 /// The number of leading lines that are searched for a vector clock to detect the format.
 const HEAD_LINES_MAX: usize = 200;
 const EVENT_LINES_MAX: usize = 16;
-/// The first line of Switchyard's own logs. It describes the default layout, which is parsed without a regex and thus without the limit on matching cost.
+/// The first line of Switchyard's own logs. It describes the default layout, which is parsed
+/// without a regex and thus without the limit on matching cost.
 const SWITCHYARD_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
 struct Event {
@@ -98,7 +103,8 @@ fn is_banner(line: &str) -> bool {
     line.trim_end().strip_suffix("===").is_some_and(|before| before.contains("==="))
 }
 
-/// Returns the numbers, counted from 1, of the non-blank lines that belong to no event, header or delimiter.
+/// Returns the numbers, counted from 1, of the non-blank lines that belong to no event, header or
+/// delimiter.
 fn unused_lines(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
     let mut is_used: Vec<_> =
         lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
@@ -147,7 +153,8 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
         let Some((host, json)) = split_host(line) else { continue };
         let position =
             position_at(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
-        // An event's text may contain JSON too, so a parse error counts only if the JSON looks like a clock.
+        // An event's text may contain JSON too, so a parse error counts only if the JSON looks like
+        // a clock.
         let is_clock =
             json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
         let (clock, rest) = match parse_clock(json) {
@@ -250,7 +257,8 @@ fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<E
     }))
 }
 
-/// Splits `line` into the host before the first brace and the rest from that brace on. Strips the brackets and path that some loggers put around a host.
+/// Splits `line` into the host before the first brace and the rest from that brace on. Strips the
+/// brackets and path that some loggers put around a host.
 fn split_host(line: &str) -> Option<(&str, &str)> {
     let (before, json) = line.split_at(line.find('{')?);
     let word = before.split_whitespace().next_back().filter(|_| before.ends_with([' ', '\t']))?;
@@ -265,7 +273,8 @@ fn parse_clock(json: &str) -> Result<(Clock, &str), serde_json::Error> {
     Ok((clock, &json[values.byte_offset()..]))
 }
 
-/// Cleans up an event's text. A trailing JSON object with an `event` field, as in Switchyard's logs, is flattened without braces and quotes.
+/// Cleans up an event's text. A trailing JSON object with an `event` field, as in Switchyard's
+/// logs, is flattened without braces and quotes.
 fn event_text(text: &str) -> String {
     let unpacked = || {
         let (before, json) = text.split_at(text.find('{')?);

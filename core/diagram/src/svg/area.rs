@@ -37,7 +37,8 @@ impl Area {
             && other.y < self.bottom()
     }
 
-    /// Returns the area shrunk by `margin_x` on the left and right, and by `margin_y` at the top and bottom.
+    /// Returns the area shrunk by `margin_x` on the left and right, and by `margin_y` at the top
+    /// and bottom.
     pub fn inset(self, margin_x: f64, margin_y: f64) -> Self {
         let width = self.width - 2.0 * margin_x;
         let height = self.height - 2.0 * margin_y;
@@ -64,7 +65,8 @@ impl Area {
         )
     }
 
-    /// Divides the area into a grid of equal cells and returns the cell at `index`, in row-major order.
+    /// Divides the area into a grid of equal cells and returns the cell at `index`, in row-major
+    /// order.
     pub fn cell(self, index: usize, [columns, rows]: [usize; 2], gap: f64) -> Self {
         let columns = columns.max(1);
         let rows = rows.max(1);

@@ -4,14 +4,16 @@ use super::{Anchor, Area, Colour, ColourScheme, Element, Style, TextStyle, escap
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-/// The web page's font families, except `system-ui`, which on Linux is often too wide for the labels.
+/// The web page's font families, except `system-ui`, which on Linux is often too wide for the
+/// labels.
 pub const FONT_FAMILY: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'Noto Sans', 'PingFang SC', \
                         'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// A collector of SVG elements, in painting order.
 pub struct SvgBuilder {
     paint: fn(Colour) -> &'static str,
-    /// The colour scheme of a standalone file. If set, elements get CSS classes, through which a page or a print style can recolour them.
+    /// The colour scheme of a standalone file. If set, elements get CSS classes, through which a
+    /// page or a print style can recolour them.
     colour_scheme: Option<ColourScheme>,
     elements: Vec<Element>,
     fills: BTreeSet<Colour>,
@@ -24,7 +26,8 @@ impl SvgBuilder {
         Self { colour_scheme: Some(colour_scheme), ..Self::with_palette(colour_scheme.paint()) }
     }
 
-    /// Creates a builder that resolves colours with `paint`, such as [`Colour::variable`], and emits no CSS classes.
+    /// Creates a builder that resolves colours with `paint`, such as [`Colour::variable`], and
+    /// emits no CSS classes.
     pub fn with_palette(paint: fn(Colour) -> &'static str) -> Self {
         Self {
             paint,
@@ -82,7 +85,8 @@ impl SvgBuilder {
         self.path(&format!("M{a}C{b} {c} {d}"), style);
     }
 
-    /// Draws an arrowhead at `(x, y)` that points away from `from`. An SVG marker would need an ID, which could clash between two pictures in a page.
+    /// Draws an arrowhead at `(x, y)` that points away from `from`. An SVG marker would need an ID,
+    /// which could clash between two pictures in a page.
     pub fn arrowhead(&mut self, from: (f64, f64), (x, y): (f64, f64), colour: Colour) {
         let (dx, dy) = (x - from.0, y - from.1);
         let length = (dx * dx + dy * dy).sqrt().max(0.01);
@@ -118,7 +122,8 @@ impl SvgBuilder {
         );
     }
 
-    /// Draws one line of text with a halo in the `background` colour, which hides lines close to the glyphs.
+    /// Draws one line of text with a halo in the `background` colour, which hides lines close to
+    /// the glyphs.
     pub fn haloed_text(
         &mut self,
         at: (f64, f64),
@@ -174,7 +179,8 @@ impl SvgBuilder {
         std::mem::take(&mut self.elements)
     }
 
-    /// Returns the complete SVG file, drawn on `background`. `title` and `description` are for screen readers.
+    /// Returns the complete SVG file, drawn on `background`. `title` and `description` are for
+    /// screen readers.
     pub fn finish(
         mut self,
         [width, height]: [f64; 2],

@@ -6,7 +6,8 @@ use std::fmt::Write as _;
 /// The palette in which a figure is rendered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ColourScheme {
-    /// The palette for light backgrounds. Inside a page that defines the playground's colour variables, the page's colours apply instead.
+    /// The palette for light backgrounds. Inside a page that defines the playground's colour
+    /// variables, the page's colours apply instead.
     #[default]
     Light,
     /// The palette for dark backgrounds, such as on a projector.
@@ -37,7 +38,8 @@ impl ColourScheme {
         }
     }
 
-    /// Returns the CSS rules for the colours in use. Each rule is scoped to the scheme's class, because one page may contain figures with different schemes.
+    /// Returns the CSS rules for the colours in use. Each rule is scoped to the scheme's class,
+    /// because one page may contain figures with different schemes.
     pub(super) fn css_rules(self, fills: &BTreeSet<Colour>, strokes: &BTreeSet<Colour>) -> String {
         let mut out = String::new();
         let root = format!(".switchyard-{}", self.class_name());
@@ -46,7 +48,8 @@ impl ColourScheme {
             used.map(|colour| format!("--{}:{};", colour.token(), colour.hex(colour_scheme)))
                 .collect()
         };
-        // The light scheme inherits the colours of the surrounding page. The others are chosen explicitly, so they override them.
+        // The light scheme inherits the colours of the surrounding page. The others are chosen
+        // explicitly, so they override them.
         if self != Self::Light {
             let _ = writeln!(out, "{root}{{{}}}", declarations(self));
         }
@@ -86,7 +89,8 @@ macro_rules! colours {
                 match self { $(Self::$name => $token),* }
             }
 
-            /// Returns a `var(...)` reference to the colour, which follows the page's current theme.
+            /// Returns a `var(...)` reference to the colour, which follows the page's current
+            /// theme.
             pub fn variable(self) -> &'static str {
                 match self { $(Self::$name => concat!("var(--", $token, ")")),* }
             }
@@ -104,7 +108,9 @@ macro_rules! colours {
     };
 }
 
-// The columns are: variant, class name, CSS variable, and the light, dark and print values. Print has only greys, so there consensus terms and task classes are recognised by their numbers and shapes.
+// The columns are: variant, class name, CSS variable, and the light, dark and print values. Print
+// has only greys, so there consensus terms and task classes are recognised by their numbers and
+// shapes.
 colours! {
     Ground "ground" "ground" "#faf9f6" "#12151b" "#ffffff";
     Stage "stage" "stage" "#f5f3ee" "#151920" "#ffffff";
@@ -181,7 +187,8 @@ mod tests {
         let sheet = std::fs::read_to_string("../../static/styles/tokens.css").unwrap();
         let (light, rest) = sheet.split_once("@media (prefers-color-scheme: dark)").unwrap();
         let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
-        // `Wash`, the shading that shows how busy a node's card is, must be white in print, so it has no variable in the page's style sheet.
+        // `Wash`, the shading that shows how busy a node's card is, must be white in print, so it
+        // has no variable in the page's style sheet.
         for colour in Colour::ALL.iter().filter(|colour| **colour != Colour::Wash) {
             for (part, colour_scheme) in [(light, ColourScheme::Light), (dark, ColourScheme::Dark)]
             {

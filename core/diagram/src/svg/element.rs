@@ -58,7 +58,8 @@ pub fn number(value: f64) -> String {
     }
 }
 
-/// Escapes `text` for an SVG or HTML element or attribute, on one line. Characters that XML forbids become U+FFFD.
+/// Escapes `text` for an SVG or HTML element or attribute, on one line. Characters that XML forbids
+/// become U+FFFD.
 pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for character in text.chars() {

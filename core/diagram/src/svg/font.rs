@@ -1,6 +1,7 @@
 //! Text widths, estimated without a font.
 //!
-//! The widths are those of a wide sans-serif typeface, so text that is estimated to fit also fits in the common ones.
+//! The widths are those of a wide sans-serif typeface, so text that is estimated to fit also fits
+//! in the common ones.
 
 use switchyard_text::is_wide;
 
@@ -38,7 +39,8 @@ impl Font {
         if prefix.is_empty() { prefix } else { prefix.trim_end().to_owned() + "…" }
     }
 
-    /// Wraps `text` into at most `max_lines` lines no wider than `max_width`. The last line ends in an ellipsis if text remains.
+    /// Wraps `text` into at most `max_lines` lines no wider than `max_width`. The last line ends in
+    /// an ellipsis if text remains.
     pub fn wrap(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
         let mut lines = Vec::new();
         let mut rest = text.trim();
@@ -51,7 +53,8 @@ impl Font {
         lines
     }
 
-    /// Wraps `text` like [`Self::wrap`], but balances a two-line result so that the second line is not a short remainder.
+    /// Wraps `text` like [`Self::wrap`], but balances a two-line result so that the second line is
+    /// not a short remainder.
     pub fn wrap_evenly(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
         let lines = self.wrap(text, max_width, max_lines);
         let longest_word = text
@@ -66,7 +69,8 @@ impl Font {
         if lines.len() == 2 && balanced.len() == 2 { balanced } else { lines }
     }
 
-    /// Returns the byte offset at which the first line ends: at a space or next to a Chinese character, and within a word only if there is neither.
+    /// Returns the byte offset at which the first line ends: at a space or next to a Chinese
+    /// character, and within a word only if there is neither.
     fn line_end(self, text: &str, max_width: f64) -> usize {
         let mut used = 0.0;
         let mut last_break = None;

@@ -71,7 +71,8 @@ pub fn judged_in_microseconds(text: &str) -> Judged {
         .expect("a sample")
 }
 
-/// Returns a CSV history of a register whose operations take effect a millisecond apart. The operation at index `stale`, if any, reads the first value written.
+/// Returns a CSV history of a register whose operations take effect a millisecond apart. The
+/// operation at index `stale`, if any, reads the first value written.
 pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
     let mut rng = Lcg(7);
     let mut value = 0;
@@ -90,7 +91,8 @@ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> Stri
     table
 }
 
-/// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost messages.
+/// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost
+/// messages.
 pub fn elections(nodes: usize, steps: i64) -> Judged {
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };

@@ -65,7 +65,8 @@ pub fn path(node: Node) -> Vec<f64> {
     data.split(['M', 'L', 'C', ' ']).filter_map(|part| part.parse().ok()).collect()
 }
 
-/// Estimates the bounds of a text element from approximate Helvetica widths, which are independent of the widths that the layout uses.
+/// Estimates the bounds of a text element from approximate Helvetica widths, which are independent
+/// of the widths that the layout uses.
 pub fn text_bounds(text: Node) -> Bounds {
     let ems = |ch: char| match ch {
         'i' | 'j' | 'l' | 'I' | 'f' | 't' | 'r' | ' ' | '.' | ',' | ':' | ';' | '\'' | '('
@@ -86,7 +87,8 @@ pub fn text_bounds(text: Node) -> Bounds {
     Bounds { left: x, top: y - 0.8 * size, right: x + width, bottom: y + 0.2 * size }
 }
 
-/// Asserts that no text overlaps another or leaves the picture, and that every keyboard focus stop has exactly one element.
+/// Asserts that no text overlaps another or leaves the picture, and that every keyboard focus stop
+/// has exactly one element.
 pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();

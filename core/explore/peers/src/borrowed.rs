@@ -1,4 +1,5 @@
-//! Adapts a `stateright` model to our `Model` trait, to separate the gain of our search from the gain of a leaner model.
+//! Adapts a `stateright` model to our `Model` trait, to separate the gain of our search from the
+//! gain of a leaner model.
 
 use stateright::Expectation;
 use std::hash::Hash;

@@ -1,4 +1,5 @@
-//! Runs one search with either `stateright` or our model checker. The programs in `bin/` measure the search.
+//! Runs one search with either `stateright` or our model checker. The programs in `bin/` measure
+//! the search.
 
 mod borrowed;
 
@@ -9,10 +10,12 @@ use switchyard_explore::paxos::Paxos;
 use switchyard_explore::two_phase_commit::TwoPhaseCommit;
 use switchyard_explore::{Limits, Model, explore};
 
-/// The compared setups: `stateright` on its example model, our checker on our model, and our checker on the `stateright` model.
+/// The compared setups: `stateright` on its example model, our checker on our model, and our
+/// checker on the `stateright` model.
 pub const CHECKERS: [&str; 3] = ["stateright", "ours", "ours-on-theirs"];
 
-/// Visits all states and returns their number. `case` is a model and its size, such as `commit-7` or `paxos-2`.
+/// Visits all states and returns their number. `case` is a model and its size, such as `commit-7`
+/// or `paxos-2`.
 pub fn search(checker: &str, case: &str, threads: usize) -> u64 {
     let (model, size) = case.split_once('-').expect("a case such as commit-7");
     let size = size.parse().expect("a size");

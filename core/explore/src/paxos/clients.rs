@@ -41,7 +41,9 @@ impl Clients {
         self.can_finish([0; CLIENTS], None)
     }
 
-    /// Returns whether a linearization that begins with the `linearized` operations and leaves the value `register` can be extended to all completed reads. Remaining writes can always go at the end.
+    /// Returns whether a linearization that begins with the `linearized` operations and leaves the
+    /// value `register` can be extended to all completed reads. Remaining writes can always go at
+    /// the end.
     fn can_finish(&self, linearized: Counts, register: Option<Value>) -> bool {
         let can_extend_with = |client: usize| {
             let mut extended = linearized;

@@ -1,4 +1,5 @@
-//! Text descriptions of Paxos message deliveries. Values are shown as letters, and a ballot as its round and leader: `2.1` is round 2 of `S1`.
+//! Text descriptions of Paxos message deliveries. Values are shown as letters, and a ballot as its
+//! round and leader: `2.1` is round 2 of `S1`.
 
 use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
 use crate::{Describe, Description, Model};

@@ -10,7 +10,8 @@ pub struct Server {
     pub ballot: Ballot,
     pub accepted: Option<Proposal>,
     pub decided: bool,
-    /// The leader's value: first its client's, and after a majority of promises the one that it proposes.
+    /// The leader's value: first its client's, and after a majority of promises the one that it
+    /// proposes.
     value: Option<Value>,
     /// The promise received from each server, if any, with the proposal that server had accepted.
     promises: [Option<Option<Proposal>>; SERVERS as usize],
@@ -19,7 +20,8 @@ pub struct Server {
 }
 
 impl Server {
-    /// Handles a message and returns the messages to send. Returns `None`, changing nothing, if the message is ignored.
+    /// Handles a message and returns the messages to send. Returns `None`, changing nothing, if the
+    /// message is ignored.
     #[inline]
     pub fn on_message(
         &mut self,
@@ -70,7 +72,8 @@ impl Server {
     }
 
     fn propose(&mut self, rules: &Paxos, me: u8) -> Outbox {
-        // A chosen value was accepted by a majority, which overlaps this one: the latest proposal reported carries it.
+        // A chosen value was accepted by a majority, which overlaps this one: the latest proposal
+        // reported carries it.
         let latest = self.promises.iter().flatten().flatten().max();
         if let Some(latest) = latest.filter(|_| !rules.own_value) {
             self.value = Some(latest.value);
@@ -89,7 +92,8 @@ impl Server {
         self.accepted = Some(proposal);
     }
 
-    /// Decides the accepted value and notifies the peers. The reply goes to the client whose value was chosen, which may be another server's client.
+    /// Decides the accepted value and notifies the peers. The reply goes to the client whose value
+    /// was chosen, which may be another server's client.
     fn decide(&mut self, me: u8) -> Outbox {
         let proposal = self.accepted.expect("a leader accepts its own proposal first");
         self.decided = true;

@@ -1,8 +1,9 @@
 //! A set of 64-bit numbers at about ten bytes each.
 //!
-//! The table of `std` doubles, and holds both copies while it does: up to 31 bytes for each number. This one is split into
-//! shards that grow one at a time, by an eighth. Each is an ordered hash table (Amble and Knuth, 1974) with linear
-//! probing, in which a look-up stays short although seven slots in eight are full.
+//! The table of `std` doubles, and holds both copies while it does: up to 31 bytes for each number.
+//! This one is split into shards that grow one at a time, by an eighth. Each is an ordered hash
+//! table (Amble and Knuth, 1974) with linear probing, in which a look-up stays short although seven
+//! slots in eight are full.
 
 use crate::fingerprint::mix;
 
@@ -41,7 +42,8 @@ impl Seen {
         is_new
     }
 
-    /// Grows all shards in order, so that the freed blocks are adjacent and the allocator can reuse them.
+    /// Grows all shards in order, so that the freed blocks are adjacent and the allocator can reuse
+    /// them.
     fn grow(&mut self) {
         let additional = self.shards[0].home_slots / 8 + 16;
         self.shards.iter_mut().for_each(|shard| shard.grow(additional));
@@ -49,7 +51,8 @@ impl Seen {
     }
 }
 
-/// Splits `key` into a shard index and an entry. The key is mixed first, since a model may number its states instead of hashing them.
+/// Splits `key` into a shard index and an entry. The key is mixed first, since a model may number
+/// its states instead of hashing them.
 #[inline]
 fn split(key: u64) -> (usize, u64) {
     let key = mix(key);
@@ -58,7 +61,8 @@ fn split(key: u64) -> (usize, u64) {
 
 #[derive(Clone, Default)]
 struct Shard {
-    /// Invariant: entries ascend, each is at or after its home slot (the slot that it hashes to), and no slot between the two is empty.
+    /// Invariant: entries ascend, each is at or after its home slot (the slot that it hashes to),
+    /// and no slot between the two is empty.
     slots: Vec<u64>,
     /// The number of slots that entries can hash to. The slots after them hold the overflow.
     home_slots: usize,
@@ -104,7 +108,8 @@ impl Shard {
         }
     }
 
-    /// Ensures that a slot exists at `index`, which is at most one past the end. `push` would double the vector's capacity.
+    /// Ensures that a slot exists at `index`, which is at most one past the end. `push` would
+    /// double the vector's capacity.
     #[inline]
     fn ensure_slot(&mut self, index: usize) {
         if index == self.slots.len() {

@@ -1,10 +1,14 @@
 //! The tree of shortest paths, at about a byte for each node.
 //!
-//! A level lists its nodes in the order of their parents, so a node needs only the distance from the previous node's parent to its own, and the index of its step. A [`Walk`] recomputes the states of the last level from left to right. It holds one state per level, which suffices because neighbours share most of their ancestors.
+//! A level lists its nodes in the order of their parents, so a node needs only the distance from
+//! the previous node's parent to its own, and the index of its step. A [`Walk`] recomputes the
+//! states of the last level from left to right. It holds one state per level, which suffices
+//! because neighbours share most of their ancestors.
 
 use crate::{Model, set_bits};
 
-/// The maximum width of a level whose states are cached as starting points for walks. Without the cache, a long and narrow search would take time quadratic in its depth.
+/// The maximum width of a level whose states are cached as starting points for walks. Without the
+/// cache, a long and narrow search would take time quadratic in its depth.
 const CACHED_WIDTH_MAX: usize = 256;
 /// Parent distances below this limit are packed into one integer with the step index.
 const INLINE_DISTANCES: usize = 3;
@@ -26,7 +30,8 @@ impl<M: Model> Node<M> {
         Self { state, unmet }
     }
 
-    /// Returns the deduplication key. Two paths to a state share a node only if they have the same unmet properties, since either may be the counterexample.
+    /// Returns the deduplication key. Two paths to a state share a node only if they have the same
+    /// unmet properties, since either may be the counterexample.
     pub fn key(&self, fingerprint: u64) -> u64 {
         if self.unmet == 0 { fingerprint } else { crate::fingerprint(&(fingerprint, self.unmet)) }
     }
@@ -45,7 +50,8 @@ pub struct Position {
     pub index: usize,
 }
 
-/// The edge into a node: its parent's index in the level above, and the step's index among the parent's steps.
+/// The edge into a node: its parent's index in the level above, and the step's index among the
+/// parent's steps.
 #[derive(Clone, Copy, Default)]
 pub struct Edge {
     pub parent: usize,

@@ -1,4 +1,5 @@
-//! The part of the search that runs on several threads: it takes steps, and changes nothing that is shared.
+//! The part of the search that runs on several threads: it takes steps, and changes nothing that is
+//! shared.
 
 use super::OpenProperties;
 use super::seen::Seen;
@@ -26,7 +27,8 @@ pub struct Batch<'a, M: Model> {
 #[derive(Default)]
 pub struct Expansion {
     pub transitions: u64,
-    /// The indices of parents at which a path ends, each with the bitset of its unmet `Eventually` properties.
+    /// The indices of parents at which a path ends, each with the bitset of its unmet `Eventually`
+    /// properties.
     pub ends: Vec<(usize, u64)>,
     pub candidates: Vec<Candidate>,
 }
@@ -84,13 +86,16 @@ impl<M: Model> Batch<'_, M> {
 pub struct Worker<M: Model> {
     walk: Walk<M>,
     steps: Vec<M::Step>,
-    /// A direct-mapped cache of the mixed keys that this worker has seen, indexed by their low bits. Neighbours in a level share most successors, so the cache saves look-ups and candidates. A worker's chunks ascend, so the first occurrence of a node is never dropped.
+    /// A direct-mapped cache of the mixed keys that this worker has seen, indexed by their low
+    /// bits. Neighbours in a level share most successors, so the cache saves look-ups and
+    /// candidates. A worker's chunks ascend, so the first occurrence of a node is never dropped.
     recent: Vec<u64>,
 }
 
 impl<M: Model> Worker<M> {
     pub fn new() -> Self {
-        // Each slot starts with the complement of its index, which cannot equal a key that maps to that slot.
+        // Each slot starts with the complement of its index, which cannot equal a key that maps to
+        // that slot.
         Self {
             walk: Walk::new(),
             steps: Vec::new(),

@@ -3,7 +3,8 @@
 use crate::reference::{levels, successors};
 use switchyard_explore::{Expect, Limits, Model, Progress, Property, Report, explore, fingerprint};
 
-/// A directed graph as a model. A step is its target node, and each property marks the nodes at which its condition holds.
+/// A directed graph as a model. A step is its target node, and each property marks the nodes at
+/// which its condition holds.
 struct Graph {
     edges: Vec<Vec<u32>>,
     properties: Vec<(Expect, Vec<bool>)>,
@@ -46,7 +47,8 @@ impl Graph {
         Self { edges: edges.iter().map(|edges| edges.to_vec()).collect(), properties: Vec::new() }
     }
 
-    /// Generates a graph in which one node in `terminal_one_in` has no edges. The others have three, some of which lead out of the graph.
+    /// Generates a graph in which one node in `terminal_one_in` has no edges. The others have
+    /// three, some of which lead out of the graph.
     fn random(seed: u32, nodes: u32, terminal_one_in: u64) -> Self {
         let edges = |node| {
             let target =
@@ -71,7 +73,8 @@ impl Graph {
         explore(self, &limits, &mut |_| true)
     }
 
-    /// Returns the length of the shortest path that proves or refutes a property, using the reference search.
+    /// Returns the length of the shortest path that proves or refutes a property, using the
+    /// reference search.
     fn shortest(&self, property: usize) -> Option<usize> {
         let expect = self.properties[property].0;
         let levels =

@@ -1,4 +1,5 @@
-//! Tests the model checker against a search that stores every state, and the models against published state counts.
+//! Tests the model checker against a search that stores every state, and the models against
+//! published state counts.
 
 mod reference;
 mod graphs;

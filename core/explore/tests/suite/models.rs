@@ -30,7 +30,8 @@ fn renamed(step: Step, names: &[u8]) -> Step {
     }
 }
 
-/// Returns the first property's counterexample as lines of text. Also checks that step texts are unique and that every received message was sent.
+/// Returns the first property's counterexample as lines of text. Also checks that step texts are
+/// unique and that every received message was sent.
 fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     let mut state = model.start();
     let mut in_flight = BTreeSet::from_iter(model.sent_at_start());
@@ -85,7 +86,8 @@ fn no_two_states_of_paxos_share_a_fingerprint() {
     assert_eq!(explore_fully(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
 }
 
-/// Takes each step in one copy of the state per permutation of the managers' names. The states of the copies form one orbit.
+/// Takes each step in one copy of the state per permutation of the managers' names. The states of
+/// the copies form one orbit.
 #[test]
 fn symmetry_leaves_one_state_of_each_orbit() {
     for managers in 1..=4_u8 {

@@ -1,6 +1,8 @@
-//! Benchmarks this project's linearizability checker against two others on the same histories, in alternation, and panics if they disagree.
+//! Benchmarks this project's linearizability checker against two others on the same histories, in
+//! alternation, and panics if they disagree.
 //!
-//! The argument is a folder with `jepsen/*.log` and `kv/*.txt`. Parsing is not timed. Our checker produces a full verdict with an order and an explanation, while the peers only return a boolean.
+//! The argument is a folder with `jepsen/*.log` and `kv/*.txt`. Parsing is not timed. Our checker
+//! produces a full verdict with an order and an explanation, while the peers only return a boolean.
 
 mod models;
 

@@ -1,4 +1,5 @@
-//! Register and key-value models for the third-party checkers, with states as simple as those in their own tests.
+//! Register and key-value models for the third-party checkers, with states as simple as those in
+//! their own tests.
 //!
 //! Failed operations and reads without a response are omitted, which can only make a search easier.
 

@@ -1,4 +1,5 @@
-//! Solvers for exercises on session guarantees, causal consistency, staleness and transaction anomalies.
+//! Solvers for exercises on session guarantees, causal consistency, staleness and transaction
+//! anomalies.
 
 use super::linearizability::holds;
 use super::{JsonInput, Problem};
@@ -194,7 +195,8 @@ pub(super) fn is_write(verb_input: &JsonInput) -> Result<bool, Problem> {
     }
 }
 
-/// A builder that creates a history without timestamps, client by client. An operation's line number is the index of its step in `steps`.
+/// A builder that creates a history without timestamps, client by client. An operation's line
+/// number is the index of its step in `steps`.
 struct Builder<'a> {
     history: History,
     steps: Vec<JsonInput<'a>>,

@@ -43,7 +43,8 @@ impl<'a> JsonInput<'a> {
         self.items_at_most(usize::MAX)
     }
 
-    /// Returns the items of a list that has at most `limit` of them. Use this where the answer can grow quadratically with the length.
+    /// Returns the items of a list that has at most `limit` of them. Use this where the answer can
+    /// grow quadratically with the length.
     pub(super) fn items_at_most(&self, limit: usize) -> Result<Vec<Self>, Problem> {
         match self.json.as_array().ok_or_else(|| self.expected_error("a list"))?.len() {
             length if length > limit => {

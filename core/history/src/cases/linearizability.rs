@@ -1,6 +1,8 @@
 //! `history/check`: is a list of calls and returns linearizable, and is it sequentially consistent?
 //!
-//! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and `"info"` complete a call as in Jepsen. In a key-value store the argument begins with the key: `key`, `[key, value]`, `[key, from, to]`.
+//! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and
+//! `"info"` complete a call as in Jepsen. In a key-value store the argument begins with the key:
+//! `key`, `[key, value]`, `[key, from, to]`.
 
 use super::{JsonInput, Problem};
 use crate::read::events::{Call, HistoryBuilder};
@@ -8,7 +10,8 @@ use crate::read::verbs::{self, Verb};
 use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
 use serde_json::{Value as Json, json};
 
-/// The work budget for sequential consistency, a few hundredths of a second. It cannot be checked key by key, and is intractable for many long histories.
+/// The work budget for sequential consistency, a few hundredths of a second. It cannot be checked
+/// key by key, and is intractable for many long histories.
 const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
 
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {

@@ -9,7 +9,8 @@ use serde_json::{Value as Json, json};
 use std::cmp::Ordering::{Equal, Greater, Less};
 use std::collections::BTreeMap;
 
-/// Maximum number of steps in a ZooKeeper script. Each step can list the nodes of all earlier steps, so the output can grow quadratically.
+/// Maximum number of steps in a ZooKeeper script. Each step can list the nodes of all earlier
+/// steps, so the output can grow quadratically.
 const STEPS_MAX: usize = 1_000;
 
 pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
@@ -70,7 +71,8 @@ fn command(verb: &JsonInput, options: &JsonInput) -> Result<Command, Problem> {
     })
 }
 
-/// Runs an etcd script. A step that etcd rejects, such as a put with an expired lease, leaves the revision unchanged.
+/// Runs an etcd script. A step that etcd rejects, such as a put with an expired lease, leaves the
+/// revision unchanged.
 pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
     let mut store = Etcd::default();
     let mut results = Vec::new();

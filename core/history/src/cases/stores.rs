@@ -8,7 +8,8 @@ use crate::store::version_vector::{Clock, Rule, Siblings};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum number of puts. Each put can read all earlier puts and have a clock entry for each of them.
+/// Maximum number of puts. Each put can read all earlier puts and have a clock entry for each of
+/// them.
 const PUTS_MAX: usize = 300;
 /// Maximum number of nodes. Each step can copy its value to every node.
 const NODES_MAX: usize = 100;

@@ -60,7 +60,8 @@ impl Describer<'_> {
         let mut real_time_edges = real_time.iter().peekable();
         let mut lines = Vec::new();
         for edge in edges {
-            // Describing an edge can take a pass over the history, so steps that are only counted stay empty.
+            // Describing an edge can take a pass over the history, so steps that are only counted
+            // stay empty.
             lines.push(if lines.len() < STEPS_MAX { self.edge(edge) } else { String::new() });
             lines.extend(real_time_edges.next_if(|(earlier, _)| *earlier == edge.to).map(
                 |(earlier, later)| {
@@ -125,7 +126,8 @@ impl Describer<'_> {
         }
     }
 
-    /// Summarises a cycle that contains real-time edges. Only a cycle with a single data dependency shows which transactions are at fault.
+    /// Summarises a cycle that contains real-time edges. Only a cycle with a single data dependency
+    /// shows which transactions are at fault.
     fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
         const CYCLE: &str =
             "no order of these transactions agrees with both the reads and real time";

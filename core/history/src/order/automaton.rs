@@ -1,6 +1,8 @@
 //! A model with its states numbered, so that a step of the search compares and copies integers.
 //!
-//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps through [`Prefixes`]. All other operations call [`Model::apply`] once per state and cache the result.
+//! Reads, writes and compare-and-set become rules over state numbers, and appends become steps
+//! through [`Prefixes`]. All other operations call [`Model::apply`] once per state and cache the
+//! result.
 
 use super::prefixes::{Prefixes, State};
 use crate::{Action, History, Model, Operation, Value};
@@ -22,7 +24,8 @@ pub(super) enum Rule {
 }
 
 impl Rule {
-    /// Returns whether the rule always results in the same state. Such rules reach finitely many states however often they are applied.
+    /// Returns whether the rule always results in the same state. Such rules reach finitely many
+    /// states however often they are applied.
     pub(super) fn has_fixed_result(self) -> bool {
         matches!(self, Self::Set(_) | Self::Swap(..))
     }
@@ -30,7 +33,8 @@ impl Rule {
 
 pub(super) struct Automaton<'h> {
     model: Model,
-    /// The state numbering for histories with appends. If present, `numbers`, `values` and `transitions` stay empty.
+    /// The state numbering for histories with appends. If present, `numbers`, `values` and
+    /// `transitions` stay empty.
     prefixes: Option<Prefixes<'h>>,
     suffixes: Vec<Cow<'h, [u8]>>,
     numbers: BTreeMap<Rc<Value>, State>,
@@ -66,7 +70,8 @@ impl<'h> Automaton<'h> {
             }
             (Action::Write(value), ..) => Rule::Set(self.state(value)),
             (Action::Cas(from, _), ..) if operation.was_refused() => Rule::IsNot(self.state(from)),
-            // Without a response, a failed compare-and-set is equivalent to one that never took effect.
+            // Without a response, a failed compare-and-set is equivalent to one that never took
+            // effect.
             (Action::Cas(from, to), ..) => Rule::Swap(self.state(from), self.state(to)),
             (Action::Append(value), _, Some(prefixes)) => {
                 self.suffixes.push(prefixes.suffix(value));

@@ -1,6 +1,10 @@
-//! The input to the search for an order: completed operations arranged in lanes, and operations without a response kept separately.
+//! The input to the search for an order: completed operations arranged in lanes, and operations
+//! without a response kept separately.
 //!
-//! A lane is a chain of operations that every valid order respects, so only its first operation can come next. Without real-time constraints, each client has one lane. With them, an operation extends any lane that ended before its call, so there are only as many lanes as concurrent operations.
+//! A lane is a chain of operations that every valid order respects, so only its first operation can
+//! come next. Without real-time constraints, each client has one lane. With them, an operation
+//! extends any lane that ended before its call, so there are only as many lanes as concurrent
+//! operations.
 
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
@@ -26,9 +30,11 @@ pub(super) struct Item {
     pub(super) lane: usize,
     /// The item that follows a completed operation in its lane.
     pub(super) next_in_lane: usize,
-    /// The client's last completed item before this one, unless real time already implies that order. Set only for operations without a response.
+    /// The client's last completed item before this one, unless real time already implies that
+    /// order. Set only for operations without a response.
     pub(super) predecessor: usize,
-    /// An earlier item with the same key and action, which must be used first. Set only for operations without a response.
+    /// An earlier item with the same key and action, which must be used first. Set only for
+    /// operations without a response.
     pub(super) earlier_duplicate: usize,
 }
 
@@ -43,7 +49,8 @@ pub(super) struct Items {
 }
 
 impl Items {
-    /// Builds the items for the operations at `indices`, which must be ascending and, under real-time constraints, have a single key.
+    /// Builds the items for the operations at `indices`, which must be ascending and, under
+    /// real-time constraints, have a single key.
     pub(super) fn new<'h>(
         history: &'h History,
         indices: &[usize],
@@ -108,7 +115,8 @@ impl Items {
             } else {
                 last_of_client.get(&operation.client).copied()
             };
-            // An item that does not precede this call precedes no earlier call either, so `client_predecessor` is still the end of its lane.
+            // An item that does not precede this call precedes no earlier call either, so
+            // `client_predecessor` is still the end of its lane.
             let client_predecessor =
                 last.filter(|&last| !self.all[last].precedes(&self.all[item_index]));
             if is_answered {

@@ -1,11 +1,16 @@
 //! Linearizability of one key.
 //!
-//! A search reaches a violation quickly, and then spends its time proving that no order gets past it. So if the first turn is inconclusive, two cheaper proofs look for a *blocker*, an operation that no order gets past. The search then only has to reach that operation. The proofs are:
+//! A search reaches a violation quickly, and then spends its time proving that no order gets past
+//! it. So if the first turn is inconclusive, two cheaper proofs look for a *blocker*, an operation
+//! that no order gets past. The search then only has to reach that operation. The proofs are:
 //!
-//! - finding a read whose possible source writes have all been visibly overwritten, which takes one pass for any number of clients;
-//! - a relaxed search in which writes without a response can take effect any number of times. It allows more orders, and need not track which of those writes have been used.
+//! - finding a read whose possible source writes have all been visibly overwritten, which takes one
+//!   pass for any number of clients;
+//! - a relaxed search in which writes without a response can take effect any number of times. It
+//!   allows more orders, and need not track which of those writes have been used.
 //!
-//! For transactions, the search in [`registers`] is tried before these, with an extra budget of half the remaining work.
+//! For transactions, the search in [`registers`] is tried before these, with an extra budget of
+//! half the remaining work.
 
 use super::OrderConstraints;
 use super::mismatch::{required_state, state_after, written_state};
@@ -14,7 +19,8 @@ use super::search::{Search, SearchOutcome};
 use crate::{Action, History, Model, Value, Work};
 use std::collections::BTreeMap;
 
-/// Minimum operation count used to size a turn's budget. It is enough to search a textbook-sized history exhaustively.
+/// Minimum operation count used to size a turn's budget. It is enough to search a textbook-sized
+/// history exhaustively.
 const TURN_LENGTH_MIN: usize = 64;
 
 pub(super) struct KeySearch<'h> {
@@ -35,7 +41,8 @@ impl<'h> KeySearch<'h> {
         Self { history, indices, search, relaxed: None, is_hard: false, blocker: None }
     }
 
-    /// Continues the search for `work_per_operation` units per operation, but for at most a quarter of the remaining `work`.
+    /// Continues the search for `work_per_operation` units per operation, but for at most a quarter
+    /// of the remaining `work`.
     pub(super) fn take_turn(
         &mut self,
         work: &mut Work,
@@ -75,14 +82,17 @@ impl<'h> KeySearch<'h> {
     }
 }
 
-/// Returns the earliest-completed operation that needs a value that no write can supply. Each write of that value is either called too late, or precedes an operation that shows another value and itself precedes the reader.
+/// Returns the earliest-completed operation that needs a value that no write can supply. Each write
+/// of that value is either called too late, or precedes an operation that shows another value and
+/// itself precedes the reader.
 fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
     let operations = &history.operations;
     let model = history.model;
     if indices.iter().any(|&index| matches!(operations[index].action, Action::Append(_))) {
         return None;
     }
-    // For each value: the call times of its writes, each with the latest response time of those writes so far.
+    // For each value: the call times of its writes, each with the latest response time of those
+    // writes so far.
     let start = history.start(&operations[*indices.first()?].key);
     let mut sources: BTreeMap<Value, Vec<(i64, i64)>> =
         BTreeMap::from([(start, vec![(i64::MIN, i64::MIN)])]);
@@ -97,7 +107,8 @@ fn first_stale_read(history: &History, indices: &[usize]) -> Option<usize> {
     let answered = indices.iter().copied().filter(|&index| operations[index].answered.is_some());
     let mut by_answer: Vec<_> = answered.clone().map(|index| &operations[index]).collect();
     by_answer.sort_by_key(|operation| operation.answered);
-    // Track the two distinct values observed by the latest calls. At least one of them differs from any required value.
+    // Track the two distinct values observed by the latest calls. At least one of them differs from
+    // any required value.
     let mut by_answer = by_answer.into_iter().peekable();
     let mut observed = Vec::<(i64, Value)>::new();
     let has_no_source = |&index: &usize| {

@@ -1,6 +1,7 @@
 //! Explanation of an operation whose response no valid order can produce.
 //!
-//! The search has already shown that no valid order exists. For the operations that could have supplied the required value, this module names the simplest reason why each did not.
+//! The search has already shown that no valid order exists. For the operations that could have
+//! supplied the required value, this module names the simplest reason why each did not.
 
 use super::OrderConstraints;
 use super::search::DeadEnd;
@@ -40,7 +41,8 @@ pub(super) fn explain(
     Mismatch { operation: dead_end.operation, states, needs: required, alternatives }
 }
 
-/// Explains a mismatched operation that the search did not reach, so that nothing is known about the orders before it.
+/// Explains a mismatched operation that the search did not reach, so that nothing is known about
+/// the orders before it.
 pub(super) fn explain_unreached(history: &History, operation: usize) -> Mismatch {
     let dead_end = DeadEnd { prefix: Vec::new(), operation, states: Vec::new() };
     Mismatch { states: Vec::new(), ..explain(history, &dead_end, OrderConstraints::RealTime) }

@@ -1,6 +1,10 @@
-//! State numbering for keys that are appended to. A state is an offset into a value that some operation reads, or [`UNREAD`].
+//! State numbering for keys that are appended to. A state is an offset into a value that some
+//! operation reads, or [`UNREAD`].
 //!
-//! No response can distinguish states that are not a prefix of any read value, so they are merged, and k concurrent appends have 2^k states instead of k!. The read values are sorted and numbered byte by byte. A prefix is identified by the number of its end in the first read value that starts with it, so an append only compares the appended bytes and copies nothing.
+//! No response can distinguish states that are not a prefix of any read value, so they are merged,
+//! and k concurrent appends have 2^k states instead of k!. The read values are sorted and numbered
+//! byte by byte. A prefix is identified by the number of its end in the first read value that
+//! starts with it, so an append only compares the appended bytes and copies nothing.
 
 use crate::{Action, History, Model, Operation, Value};
 use std::borrow::Cow;
@@ -12,14 +16,16 @@ pub(super) const UNREAD: State = State::MAX;
 
 pub(super) struct Prefixes<'h> {
     holds_lists: bool,
-    /// The encoded values that reads and compare-and-set operations expect. Invariant: sorted, distinct, and the first is empty.
+    /// The encoded values that reads and compare-and-set operations expect. Invariant: sorted,
+    /// distinct, and the first is empty.
     read_values: Vec<Cow<'h, [u8]>>,
     /// The state number of the empty prefix of each entry in `read_values`.
     starts: Vec<State>,
 }
 
 impl<'h> Prefixes<'h> {
-    /// Builds the numbering. Returns `None` unless the operations at `indices` include appends, and their values are all strings or all lists.
+    /// Builds the numbering. Returns `None` unless the operations at `indices` include appends, and
+    /// their values are all strings or all lists.
     pub(super) fn new(history: &'h History, indices: &[usize]) -> Option<Self> {
         let operations = || indices.iter().map(|&index| &history.operations[index]);
         let makes_list = |operation: &Operation| {
@@ -115,7 +121,8 @@ fn encode(value: &Value) -> Cow<'_, [u8]> {
     value.as_text().map_or_else(|| encode_items(value.items()), |text| text.as_bytes().into())
 }
 
-/// Encodes a list as one line per item. `Debug` output contains no line breaks, so a prefix of the lines is a prefix of the list.
+/// Encodes a list as one line per item. `Debug` output contains no line breaks, so a prefix of the
+/// lines is a prefix of the list.
 fn encode_items<'a>(items: &[Value]) -> Cow<'a, [u8]> {
     items.iter().flat_map(|item| format!("{item:?}\n").into_bytes()).collect()
 }

@@ -1,13 +1,18 @@
 //! Search for a serial order of register transactions that respects real time.
 //!
-//! The general search notices that two writes are in the wrong order only when a read fails, which can be much later. This search looks ahead at the reads that are still waiting for each *version* (a key with a value):
+//! The general search notices that two writes are in the wrong order only when a read fails, which
+//! can be much later. This search looks ahead at the reads that are still waiting for each
+//! *version* (a key with a value):
 //!
 //! 1. A version with waiting readers is not overwritten, unless it can be written again.
-//! 2. A version is not written for the last time while another write of its key has to come before one of its reads.
-//! 3. A transaction that neither writes nor overwrites a version with waiting readers is added to the order at once.
+//! 2. A version is not written for the last time while another write of its key has to come before
+//!    one of its reads.
+//! 3. A transaction that neither writes nor overwrites a version with waiting readers is added to
+//!    the order at once.
 //! 4. Search positions that differ only in versions without waiting readers are treated as equal.
 //!
-//! If each value is written once, a search position is therefore just the set of ordered transactions. This module only finds orders; the general search explains violations.
+//! If each value is written once, a search position is therefore just the set of ordered
+//! transactions. This module only finds orders; the general search explains violations.
 
 use super::OrderConstraints;
 use super::automaton::Automaton;
@@ -16,7 +21,8 @@ use super::visited::{PositionHash, VisitedSet, zobrist_hash};
 use crate::{Access, History, Value, Work};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the operations at `indices` in an order that explains their reads. Returns `None` if there is no such order, the budget runs out, or there are appends.
+/// Returns the operations at `indices` in an order that explains their reads. Returns `None` if
+/// there is no such order, the budget runs out, or there are appends.
 pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Option<Vec<usize>> {
     let mut search = Search::new(history, indices)?;
     // Each move is an item, with the length of the path that it continues.
@@ -59,9 +65,11 @@ struct Version {
 }
 
 struct Register {
-    /// The register's versions along the current path, starting with the initial one. Invariant: not empty.
+    /// The register's versions along the current path, starting with the initial one. Invariant:
+    /// not empty.
     versions: Vec<usize>,
-    /// The items not yet in the order that write this register. The first has the earliest deadline.
+    /// The items not yet in the order that write this register. The first has the earliest
+    /// deadline.
     writers: BTreeSet<usize>,
 }
 
@@ -71,7 +79,8 @@ struct Search {
     transactions: Vec<Transaction>,
     versions: Vec<Version>,
     registers: Vec<Register>,
-    /// The items without a response that are not yet in the order and that write a version that is read.
+    /// The items without a response that are not yet in the order and that write a version that is
+    /// read.
     optional: BTreeSet<usize>,
     path: Vec<usize>,
     hash: PositionHash,
@@ -134,7 +143,8 @@ impl Search {
         Some(search)
     }
 
-    /// Returns the index of a version, creating it if needed. All empty values share one version, because reads cannot distinguish them.
+    /// Returns the index of a version, creating it if needed. All empty values share one version,
+    /// because reads cannot distinguish them.
     fn intern_version<'h>(
         &mut self,
         numbers: &mut BTreeMap<(usize, &'h Value), usize>,
@@ -149,7 +159,8 @@ impl Search {
         )
     }
 
-    /// Registers the transaction of `item`. Completed items come first, so all readers are known when an item without a response is added.
+    /// Registers the transaction of `item`. Completed items come first, so all readers are known
+    /// when an item without a response is added.
     fn add(&mut self, item: usize, transaction: Transaction) {
         for read in &transaction.reads {
             let version = &mut self.versions[*read];
@@ -195,7 +206,8 @@ impl Search {
         moves
     }
 
-    /// Returns whether `item` reads only current versions, and rules 1 and 2 of this module allow its writes.
+    /// Returns whether `item` reads only current versions, and rules 1 and 2 of this module allow
+    /// its writes.
     fn fits(&self, item: usize) -> bool {
         let is_allowed = |write: &usize| {
             let version = &self.versions[*write];
@@ -216,7 +228,8 @@ impl Search {
         self.transactions[item].writes.iter().any(|write| self.versions[*write].readers > 0)
     }
 
-    /// Returns whether `write`, performed by `item`, replaces a version that other transactions still have to read.
+    /// Returns whether `write`, performed by `item`, replaces a version that other transactions
+    /// still have to read.
     fn hides_version(&self, item: usize, write: usize) -> bool {
         let current = self.current(write);
         self.versions[current].readers
@@ -267,7 +280,8 @@ impl Search {
         );
     }
 
-    /// Calls `on_read` and `on_write` on the versions that `item` reads and writes, and updates the position hash.
+    /// Calls `on_read` and `on_write` on the versions that `item` reads and writes, and updates the
+    /// position hash.
     fn apply(
         &mut self,
         item: usize,
@@ -290,7 +304,8 @@ impl Search {
         self.transactions[item] = transaction;
     }
 
-    /// Returns what the key of `version` contributes to the position hash, which is zero without waiting readers (rule 4).
+    /// Returns what the key of `version` contributes to the position hash, which is zero without
+    /// waiting readers (rule 4).
     fn key_hash(&self, version: usize) -> PositionHash {
         let current = self.current(version);
         if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }

@@ -1,13 +1,17 @@
 //! Depth-first search for an order of operations that explains every response (Wing and Gong 1993).
 //!
 //! 1. An operation is *ready* when everything that must precede it has been placed in the order.
-//! 2. A ready read-only operation that is valid in the current state is placed at once, which rules out no solution.
+//! 2. A ready read-only operation that is valid in the current state is placed at once, which rules
+//!    out no solution.
 //! 3. A position that is already in the [`VisitedSet`] is abandoned.
-//! 4. Every other ready, valid operation is a move. The one with the earliest response is tried first.
-//! 5. An operation without a response is tried last, and only if it changes the state. It is never directly followed by an operation that would have had the same effect without it.
+//! 4. Every other ready, valid operation is a move. The one with the earliest response is tried
+//!    first.
+//! 5. An operation without a response is tried last, and only if it changes the state. It is never
+//!    directly followed by an operation that would have had the same effect without it.
 //! 6. An order is found when every completed operation is placed.
 //!
-//! The search uses an explicit stack, so it can pause, and a long history cannot overflow the call stack.
+//! The search uses an explicit stack, so it can pause, and a long history cannot overflow the call
+//! stack.
 
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
@@ -100,7 +104,8 @@ impl<'h> Search<'h> {
         }
     }
 
-    /// Relaxes the search so that writes without a response can take effect repeatedly. Returns `None` if there is no such write.
+    /// Relaxes the search so that writes without a response can take effect repeatedly. Returns
+    /// `None` if there is no such write.
     pub(super) fn relaxed(self) -> Option<Self> {
         let has_any = self.items.all[self.items.answered_count..]
             .iter()
@@ -108,13 +113,15 @@ impl<'h> Search<'h> {
         has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
 
-    /// Returns whether the furthest order found so far stops at `operation`, and so contains every operation that completed before it.
+    /// Returns whether the furthest order found so far stops at `operation`, and so contains every
+    /// operation that completed before it.
     pub(super) fn has_reached(&self, operation: usize) -> bool {
         self.furthest.progress.is_some()
             && self.items.all[self.furthest.front].operation == operation
     }
 
-    /// Searches until there is a result or `work` falls to `pause_at`. Another call resumes the search.
+    /// Searches until there is a result or `work` falls to `pause_at`. Another call resumes the
+    /// search.
     pub(super) fn run(&mut self, work: &mut Work, pause_at: Work) -> Option<SearchOutcome> {
         while work.0 > pause_at.0 {
             if std::mem::replace(&mut self.has_begun, true) {
@@ -139,7 +146,8 @@ impl<'h> Search<'h> {
         None
     }
 
-    /// Places all ready, valid read-only items (rule 2). Returns the *front*: the first completed item that is not yet placed.
+    /// Places all ready, valid read-only items (rule 2). Returns the *front*: the first completed
+    /// item that is not yet placed.
     fn place_reads(&mut self, work: Work) -> usize {
         loop {
             let front = self.items.lane_heads.iter().copied().min().unwrap_or(NONE);
@@ -221,7 +229,8 @@ impl<'h> Search<'h> {
         self.moves.push(Move { depth: self.path.len(), item: index, state });
     }
 
-    /// Returns whether the work not yet deducted exhausts `work`. A single position can cost more than the whole budget; it is then left unfinished, and the search is never resumed.
+    /// Returns whether the work not yet deducted exhausts `work`. A single position can cost more
+    /// than the whole budget; it is then left unfinished, and the search is never resumed.
     fn is_over_budget(&self, work: Work) -> bool {
         self.automaton.unpaid_work as u64 >= work.0
     }
@@ -256,7 +265,8 @@ impl<'h> Search<'h> {
         self.furthest.shared = self.furthest.shared.min(depth);
     }
 
-    /// Toggles `item` in the position and sets its key to `state`, for both placing and backtracking. Returns the previous state.
+    /// Toggles `item` in the position and sets its key to `state`, for both placing and
+    /// backtracking. Returns the previous state.
     fn toggle_item(&mut self, item: usize, state: State) -> State {
         match item.checked_sub(self.items.answered_count) {
             Some(_) if self.reuses_open_writes && self.items.all[item].rule.has_fixed_result() => {}

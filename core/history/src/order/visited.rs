@@ -1,6 +1,10 @@
 //! The cache of positions that the search has visited (Lowe 2017).
 //!
-//! A position is the set of completed operations ordered so far, with the resulting states. It is stored as a 128-bit hash regardless of the history's length; among a hundred million positions, the probability of a collision is below 10^-22. Each visit also records which operations without a response it has used, because a visit that used a subset of them can reach everything that this one can.
+//! A position is the set of completed operations ordered so far, with the resulting states. It is
+//! stored as a 128-bit hash regardless of the history's length; among a hundred million positions,
+//! the probability of a collision is below 10^-22. Each visit also records which operations without
+//! a response it has used, because a visit that used a subset of them can reach everything that
+//! this one can.
 
 /// The exclusive or of the [`zobrist_hash`]s of all parts of a position (Zobrist 1970).
 pub(super) type PositionHash = u128;
@@ -32,7 +36,8 @@ pub(super) struct VisitedSet {
 }
 
 impl VisitedSet {
-    /// Records a visit, unless an earlier one has the same `hash` and used a subset of `used`. Returns whether it was recorded, and adds the work done to `cost`.
+    /// Records a visit, unless an earlier one has the same `hash` and used a subset of `used`.
+    /// Returns whether it was recorded, and adds the work done to `cost`.
     pub(super) fn insert_if_new(
         &mut self,
         hash: PositionHash,

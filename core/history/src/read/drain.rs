@@ -1,6 +1,10 @@
-//! Expansion of Jepsen's `:drain`, which dequeues until the queue is empty and returns all items as one list.
+//! Expansion of Jepsen's `:drain`, which dequeues until the queue is empty and returns all items as
+//! one list.
 //!
-//! A drain becomes one dequeue per item, plus a final dequeue that finds nothing. If no completed operation overlaps the drain, the dequeues follow each other at the instant of its call. Otherwise other operations may interleave, so each dequeue spans the whole drain and gets a separate client, which leaves their order unchecked.
+//! A drain becomes one dequeue per item, plus a final dequeue that finds nothing. If no completed
+//! operation overlaps the drain, the dequeues follow each other at the instant of its call.
+//! Otherwise other operations may interleave, so each dequeue spans the whole drain and gets a
+//! separate client, which leaves their order unchecked.
 
 use crate::{Error, History, Operation, Outcome, Value};
 

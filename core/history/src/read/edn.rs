@@ -1,4 +1,5 @@
-//! A parser for EDN that also accepts JSON, by treating commas and the colon after a string key as whitespace. Tags are dropped.
+//! A parser for EDN that also accepts JSON, by treating commas and the colon after a string key as
+//! whitespace. Tags are dropped.
 
 use crate::{Error, Place, Value};
 
@@ -43,7 +44,8 @@ impl<'t> Reader<'t> {
         Self { text, offset: 0, last_position: (0, start) }
     }
 
-    /// Consumes the opening bracket of a list, if there is one, and returns the matching closing bracket.
+    /// Consumes the opening bracket of a list, if there is one, and returns the matching closing
+    /// bracket.
     pub(super) fn open_list(&mut self) -> Option<u8> {
         self.skip_blanks();
         let closer = match self.peek()? {
@@ -55,7 +57,8 @@ impl<'t> Reader<'t> {
         Some(closer)
     }
 
-    /// Returns whether another value comes before `closer`, or before the end of the text if `closer` is `None`.
+    /// Returns whether another value comes before `closer`, or before the end of the text if
+    /// `closer` is `None`.
     pub(super) fn has_more(&mut self, closer: Option<u8>, depth: usize) -> Result<bool, Error> {
         loop {
             self.skip_blanks();
@@ -109,7 +112,8 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Returns the current line and column. Counting resumes from the previous call, so all calls together take one pass.
+    /// Returns the current line and column. Counting resumes from the previous call, so all calls
+    /// together take one pass.
     pub(super) fn position(&mut self) -> Place {
         let (from, mut position) = self.last_position;
         let mut passed = &self.text[from..self.offset];
@@ -167,7 +171,8 @@ impl<'t> Reader<'t> {
                     Some('u') => {
                         let digits: String =
                             chars.by_ref().take(4).map(|(_, digit)| digit).collect();
-                        // Half of a surrogate pair is kept as its escape sequence, which still keeps values distinct.
+                        // Half of a surrogate pair is kept as its escape sequence, which still
+                        // keeps values distinct.
                         match u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32) {
                             Some(ch) => text.push(ch),
                             None => text += &format!("\\u{digits}"),

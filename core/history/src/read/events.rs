@@ -1,4 +1,5 @@
-//! Pairs call events with their responses. A client has one pending call at a time; if it calls again, the first call stays unanswered.
+//! Pairs call events with their responses. A client has one pending call at a time; if it calls
+//! again, the first call stays unanswered.
 
 use super::verbs::{self, Verb};
 use crate::history::NameInterner;
@@ -45,7 +46,8 @@ impl HistoryBuilder {
         self.operations.get(self.open[client]?)
     }
 
-    /// Completes the pending call of `client`. A transaction's response repeats the transaction with the values that its reads returned.
+    /// Completes the pending call of `client`. A transaction's response repeats the transaction
+    /// with the values that its reads returned.
     pub(crate) fn answer(
         &mut self,
         client: &Value,

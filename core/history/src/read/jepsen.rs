@@ -1,6 +1,9 @@
-//! Jepsen's events, as maps or as lines of its log. Elle's histories and porcupine's key-value logs are such maps.
+//! Jepsen's events, as maps or as lines of its log. Elle's histories and porcupine's key-value logs
+//! are such maps.
 //!
-//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may have. As in Knossos, the order of events in the file defines time. `:time` is used only if it agrees with that order, because threads take the timestamp before they write.
+//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may
+//! have. As in Knossos, the order of events in the file defines time. `:time` is used only if it
+//! agrees with that order, because threads take the timestamp before they write.
 
 use super::edn::{Reader, atom};
 use super::events::{Call, HistoryBuilder};
@@ -44,7 +47,8 @@ pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History
     if reader.has_more(None, 0)? {
         return Err(reader.position().error("expected nothing after the list of events"));
     }
-    // A run in which only the nemesis acted is a history, and satisfies every model. Knossos's test data has one.
+    // A run in which only the nemesis acted is a history, and satisfies every model. Knossos's test
+    // data has one.
     let has_only_faults = events.is_empty() && !left_out.is_empty();
     name_anonymous_clients(&mut events)?;
     let history = pair_events(events, left_out)?;
@@ -94,7 +98,8 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
     pair_events(events, left_out)
 }
 
-/// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function and the remainder.
+/// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function
+/// and the remainder.
 fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
     const BLANKS: [char; 2] = [' ', '\t'];
     line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(
@@ -142,7 +147,8 @@ fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String
     Ok(Some(Event { process, kind, verb: verbs::verb(word)?, key, value, time, position }))
 }
 
-/// Assigns a separate client to each operation without a `:process`. Elle's examples name no clients, because cycle detection needs none.
+/// Assigns a separate client to each operation without a `:process`. Elle's examples name no
+/// clients, because cycle detection needs none.
 fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
     let mut count = 0;
     let mut is_open = false;
@@ -209,7 +215,8 @@ fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), Strin
     events.answer(&process, outcome, time)
 }
 
-/// Splits `[key, value]` pairs, with which Jepsen tests many independent registers at once. They are recognised by a read or compare-and-set whose argument includes a key.
+/// Splits `[key, value]` pairs, with which Jepsen tests many independent registers at once. They
+/// are recognised by a read or compare-and-set whose argument includes a key.
 fn split_independent_keys(events: &mut [Event]) {
     let calls = || events.iter().filter(|event| event.kind == Kind::Invoke);
     let is_pair = |event: &Event| event.key == Value::Nil && event.value.items().len() == 2;

@@ -1,6 +1,10 @@
-//! Parser for a history in a table with one row per operation: client, operation, key, value, called, answered.
+//! Parser for a history in a table with one row per operation: client, operation, key, value,
+//! called, answered.
 //!
-//! `value` is the value written or read; a compare-and-set has two, the old and the new. An empty `answered` marks an operation without a response. An optional `result` column holds `ok`, `fail`, `unknown`, `true` or `false`. With a header, the columns may be in any order, and unknown ones are ignored.
+//! `value` is the value written or read; a compare-and-set has two, the old and the new. An empty
+//! `answered` marks an operation without a response. An optional `result` column holds `ok`,
+//! `fail`, `unknown`, `true` or `false`. With a header, the columns may be in any order, and
+//! unknown ones are ignored.
 
 mod cells;
 mod times;
@@ -11,7 +15,8 @@ use crate::history::NameInterner;
 use crate::{Error, History, Model, Operation, Outcome, Value};
 use cells::Cell;
 
-/// The accepted names of each column, in the order of a table without a header. `result` requires a header, and `key` is optional with one.
+/// The accepted names of each column, in the order of a table without a header. `result` requires a
+/// header, and `key` is optional with one.
 const COLUMNS: [&[&str]; 7] = [
     &["client", "process", "thread", "session"],
     &["operation", "op", "f", "action"],
@@ -38,7 +43,8 @@ const VALUE: usize = 3;
 const CALLED: usize = 4;
 const ANSWERED: usize = 5;
 const EXPECTED: &str = "client, operation, key, value, called, answered";
-/// Maximum number of decimal places in a time, which gives nanoseconds for times in seconds. Further digits are truncated.
+/// Maximum number of decimal places in a time, which gives nanoseconds for times in seconds.
+/// Further digits are truncated.
 const DECIMALS_MAX: usize = 9;
 
 pub(super) fn read(text: &str) -> Result<History, Error> {
@@ -162,9 +168,11 @@ fn without_remarks<'r>(
 /// Settings for parsing rows, inferred from the whole table.
 struct Style {
     decimals: usize,
-    /// Whether the table has appends. Values are then strings, so that appending `1` and `2` gives `12`.
+    /// Whether the table has appends. Values are then strings, so that appending `1` and `2` gives
+    /// `12`.
     has_appends: bool,
-    /// Whether the object is a collection rather than a counter or register. Reads then return a list, whose brackets are optional.
+    /// Whether the object is a collection rather than a counter or register. Reads then return a
+    /// list, whose brackets are optional.
     has_items: bool,
 }
 
@@ -288,7 +296,8 @@ fn scalar(text: &str) -> Value {
     }
 }
 
-/// Parses a time as a fixed-point integer with `decimals` places. This is exact, whereas floating point would lose nanoseconds.
+/// Parses a time as a fixed-point integer with `decimals` places. This is exact, whereas floating
+/// point would lose nanoseconds.
 fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
     const OTHER_FORMATS_HINT: &str =
         "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";

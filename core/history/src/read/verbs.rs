@@ -36,7 +36,8 @@ const VERB_NAMES: &[(Verb, &[&str])] = &[
     (Verb::Transaction, &["txn"]),
 ];
 
-/// Looks up an operation name case-insensitively. Returns its verb and its spelling in `VERB_NAMES`.
+/// Looks up an operation name case-insensitively. Returns its verb and its spelling in
+/// `VERB_NAMES`.
 pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
     let mut all =
         VERB_NAMES.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
@@ -73,7 +74,8 @@ impl Verb {
         })
     }
 
-    /// Returns whether the verb takes no argument, so that the value in a row or an event is the response.
+    /// Returns whether the verb takes no argument, so that the value in a row or an event is the
+    /// response.
     pub(crate) fn has_no_argument(self) -> bool {
         matches!(self, Self::Read | Self::Take | Self::Len | Self::Acquire)
     }

@@ -1,6 +1,9 @@
 //! The data model of etcd 3: revisions, transactions, leases and watches.
 //!
-//! Every change to the store creates one revision, whether it is a put, a transaction or the end of a lease. A command that changes nothing creates none. A key's version restarts after a delete. Ranges and reads of old revisions are not modelled, and a transaction may change a key twice, which real etcd rejects.
+//! Every change to the store creates one revision, whether it is a put, a transaction or the end of
+//! a lease. A command that changes nothing creates none. A key's version restarts after a delete.
+//! Ranges and reads of old revisions are not modelled, and a transaction may change a key twice,
+//! which real etcd rejects.
 
 use crate::Value;
 use std::cmp::Ordering;
@@ -18,7 +21,8 @@ pub type Watch = u64;
 pub struct Etcd {
     revision: Revision,
     keys: BTreeMap<String, Entry>,
-    /// The keys attached to each lease. Invariant: these are exactly the keys whose entries refer to the lease.
+    /// The keys attached to each lease. Invariant: these are exactly the keys whose entries refer
+    /// to the lease.
     leases: BTreeMap<Lease, BTreeSet<String>>,
     /// The changes from `compacted` on, for watches that begin in the past.
     log: Vec<Event>,
@@ -46,7 +50,8 @@ pub struct Entry {
 pub enum Command {
     /// A single request outside a transaction.
     Single(Request),
-    /// A transaction: its comparisons, the requests to run if all of them hold, and the requests to run otherwise.
+    /// A transaction: its comparisons, the requests to run if all of them hold, and the requests to
+    /// run otherwise.
     Transaction(Vec<Compare>, Vec<Request>, Vec<Request>),
     /// Begins a lease.
     Grant(Lease),
@@ -71,7 +76,8 @@ pub enum Request {
     Delete(String),
 }
 
-/// A transaction's condition on a key. A missing key has 0 in every numeric field, and no comparison of its value holds.
+/// A transaction's condition on a key. A missing key has 0 in every numeric field, and no
+/// comparison of its value holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compare {
     /// The key to test.
@@ -149,7 +155,8 @@ impl Etcd {
     /// Applies `command` atomically.
     ///
     /// # Errors
-    /// Returns an error if `command` refers to a lease or revision that the store does not have, or grants an existing lease.
+    /// Returns an error if `command` refers to a lease or revision that the store does not have, or
+    /// grants an existing lease.
     pub fn apply(&mut self, command: Command) -> Result<Answer, Refusal> {
         let mut answer = Answer { succeeded: true, ..Answer::default() };
         match command {

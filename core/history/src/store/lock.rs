@@ -1,11 +1,14 @@
 //! A lock that is leased (Gray and Cheriton 1989), and a resource that checks its fencing tokens.
 //!
-//! The lease expires by the lock service's clock, possibly while the holder is paused. The lock and the resource are deliberately separate: the resource learns of a new holder only from its first write, so a late write that arrives before then is still accepted.
+//! The lease expires by the lock service's clock, possibly while the holder is paused. The lock and
+//! the resource are deliberately separate: the resource learns of a new holder only from its first
+//! write, so a late write that arrives before then is still accepted.
 
 /// A fencing token: the sequence number of a grant, starting at 1.
 pub type Token = u64;
 
-/// A lock service with leases. The lock is not reentrant: a holder that requests it again is rejected like any other client.
+/// A lock service with leases. The lock is not reentrant: a holder that requests it again is
+/// rejected like any other client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lock<Client> {
     ttl_ms: u64,
@@ -25,7 +28,8 @@ impl<Client: PartialEq> Lock<Client> {
         self.lease.as_ref().filter(|(_, until_ms)| now_ms < *until_ms).map(|(holder, _)| holder)
     }
 
-    /// Grants the lock to `client` and returns the next token, or returns `None` if the lock is held.
+    /// Grants the lock to `client` and returns the next token, or returns `None` if the lock is
+    /// held.
     pub fn acquire(&mut self, now_ms: u64, client: Client) -> Option<Token> {
         self.holder(now_ms).is_none().then(|| {
             self.lease = Some((client, now_ms.saturating_add(self.ttl_ms)));

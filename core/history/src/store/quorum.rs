@@ -1,11 +1,15 @@
-//! Quorum replication of one key on N replicas: a write needs W replicas, a read needs R, and the last writer wins (Gifford 1979; Dynamo).
+//! Quorum replication of one key on N replicas: a write needs W replicas, a read needs R, and the
+//! last writer wins (Gifford 1979; Dynamo).
 //!
-//! R + W > N guarantees only that every read quorum overlaps every acknowledged write. A failed write stays on the replicas that it reached, and an acknowledged write loses to an older one from a faster clock. Hinted hand-off is not modelled.
+//! R + W > N guarantees only that every read quorum overlaps every acknowledged write. A failed
+//! write stays on the replicas that it reached, and an acknowledged write loses to an older one
+//! from a faster clock. Hinted hand-off is not modelled.
 
 use crate::Value;
 use std::collections::BTreeSet;
 
-/// A value with its writer's timestamp. The later timestamp wins, and ties go to the greater value, as in Cassandra.
+/// A value with its writer's timestamp. The later timestamp wins, and ties go to the greater value,
+/// as in Cassandra.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamped {
     /// The time on the writer's clock.
@@ -19,7 +23,8 @@ pub struct Stamped {
 pub enum Repair {
     /// No repair: a later read may return an older value.
     None,
-    /// The reader writes the value back to the queried replicas before returning (Attiya, Bar-Noy and Dolev 1995).
+    /// The reader writes the value back to the queried replicas before returning (Attiya, Bar-Noy
+    /// and Dolev 1995).
     WriteBack,
 }
 

@@ -1,6 +1,8 @@
 //! Version vectors for one key (Dynamo 2007; Preguiça et al., *Dotted Version Vectors*, 2010).
 //!
-//! A plain version vector counts the writes through each node, so two blind writes through one node appear ordered and the first is lost. A dotted version vector separates the write itself from what its client had read, and so keeps both writes.
+//! A plain version vector counts the writes through each node, so two blind writes through one node
+//! appear ordered and the first is lost. A dotted version vector separates the write itself from
+//! what its client had read, and so keeps both writes.
 
 use crate::Value;
 use std::collections::BTreeMap;
@@ -41,7 +43,8 @@ pub enum Rule {
 pub struct Version {
     /// The written value.
     pub value: Value,
-    /// The node that coordinated the write. Together with that node's entry in `clock`, it forms the *dot*.
+    /// The node that coordinated the write. Together with that node's entry in `clock`, it forms
+    /// the *dot*.
     pub node: String,
     /// The context that the client had read, plus the write itself.
     pub clock: Clock,
@@ -67,7 +70,8 @@ impl Siblings {
         &self.versions
     }
 
-    /// Writes `value` through `node`, for a client that has read `context`. Returns the clock of the new version.
+    /// Writes `value` through `node`, for a client that has read `context`. Returns the clock of
+    /// the new version.
     pub fn put(&mut self, value: Value, node: &str, context: &Clock) -> Clock {
         let count = self.writes.get(node) + 1;
         self.writes.0.insert(node.to_owned(), count);

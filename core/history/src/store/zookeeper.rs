@@ -1,6 +1,9 @@
 //! The data tree of ZooKeeper: versions, ephemeral and sequential nodes, watches that fire once.
 //!
-//! An ephemeral node is deleted when its session ends. A sequence number counts all children ever created under the parent, of any kind. A node's events come before its parent's, and sessions are notified in the order in which they set their watches. Access control, `multi` and persistent watches are not modelled.
+//! An ephemeral node is deleted when its session ends. A sequence number counts all children ever
+//! created under the parent, of any kind. A node's events come before its parent's, and sessions
+//! are notified in the order in which they set their watches. Access control, `multi` and
+//! persistent watches are not modelled.
 
 use crate::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,7 +37,8 @@ enum Watch {
     Children,
 }
 
-/// A session's command on a path. The three reads set a watch; `Get` and `Children` do so only if the node exists.
+/// A session's command on a path. The three reads set a watch; `Get` and `Children` do so only if
+/// the node exists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Creates a node with the given data.
@@ -123,7 +127,8 @@ impl Default for ZooKeeper {
 }
 
 impl ZooKeeper {
-    /// Applies a command of `session` to `path`, and appends the triggered watch notifications to `events`.
+    /// Applies a command of `session` to `path`, and appends the triggered watch notifications to
+    /// `events`.
     ///
     /// # Errors
     /// Returns an error if ZooKeeper would reject the command; see [`Refusal`].
@@ -255,7 +260,8 @@ impl ZooKeeper {
         }
     }
 
-    /// Triggers and removes the watches on `path`. A session with both kinds of watch is notified once.
+    /// Triggers and removes the watches on `path`. A session with both kinds of watch is notified
+    /// once.
     fn fire(&mut self, path: &str, kinds: &[Watch], change: Change, events: &mut Vec<Event>) {
         let mut notified = BTreeSet::new();
         let sessions = kinds

@@ -1,4 +1,5 @@
-//! The dependency edges between committed transactions, and the anomalies that can be detected without a cycle search.
+//! The dependency edges between committed transactions, and the anomalies that can be detected
+//! without a cycle search.
 
 use super::versions::{KeyVersions, Versions};
 use crate::verdict::Dependency::{self, Rr, Rw, Wr, Ww};
@@ -23,7 +24,8 @@ struct Read<'a, 'h> {
     name: &'h Value,
     key: &'a KeyVersions<'h>,
     seen: &'h [Value],
-    /// Whether `seen` is a prefix of the list's known committed order, so that only its last item needs checking.
+    /// Whether `seen` is a prefix of the list's known committed order, so that only its last item
+    /// needs checking.
     is_valid_prefix: bool,
     /// The values that the reading transaction writes to the key.
     own_writes: &'a [&'h Value],
@@ -47,7 +49,8 @@ impl Dependencies {
                 });
             }
         }
-        // For each version whose successor is unknown: the first transaction that read it and wrote its key.
+        // For each version whose successor is unknown: the first transaction that read it and wrote
+        // its key.
         let mut updaters = BTreeMap::new();
         for (reader, operation) in history
             .operations
@@ -96,7 +99,8 @@ impl Dependencies {
         Ok(())
     }
 
-    /// Returns findings for the anomalies that `is_forbidden` selects, after any read of a value that was never written.
+    /// Returns findings for the anomalies that `is_forbidden` selects, after any read of a value
+    /// that was never written.
     pub(super) fn findings(self, is_forbidden: impl Fn(Anomaly) -> bool) -> Vec<Finding> {
         let anomalies = self.anomalies.into_iter().filter(|(anomaly, _)| is_forbidden(*anomaly));
         self.thin_air
@@ -127,7 +131,8 @@ impl Dependencies {
         }
     }
 
-    /// Returns whether `read` returned a committed version, and records any aborted or intermediate read. Only reads of committed versions create edges.
+    /// Returns whether `read` returned a committed version, and records any aborted or intermediate
+    /// read. Only reads of committed versions create edges.
     fn is_committed_read(&mut self, read: &Read, versions: &Versions) -> bool {
         let mut is_version = true;
         let verified_len = if read.is_valid_prefix { read.seen.len().saturating_sub(1) } else { 0 };
@@ -195,7 +200,8 @@ impl Dependencies {
         }
     }
 
-    /// Detects a fuzzy read: two versions of a register in one transaction. Whichever version is later, the transaction both read it and missed it, so their order need not be known.
+    /// Detects a fuzzy read: two versions of a register in one transaction. Whichever version is
+    /// later, the transaction both read it and missed it, so their order need not be known.
     fn check_repeat<'h>(
         &mut self,
         read: &Read<'_, 'h>,

@@ -1,15 +1,17 @@
 //! The observations behind a ww dependency.
 //!
-//! A dependency is an order that a correct store would need, and a faulty store may have done something else. For example,
-//! an append that no read returns is ordered last, although it may have come first and been lost. An explanation therefore
-//! states the observation, and not the inferred order.
+//! A dependency is an order that a correct store would need, and a faulty store may have done
+//! something else. For example, an append that no read returns is ordered last, although it may
+//! have come first and been lost. An explanation therefore states the observation, and not the
+//! inferred order.
 
 use crate::verdict::Edge;
 use crate::{Access, History, Operation, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The observation that orders two writers of a key. The first is the edge's `from`, and the second its `to`.
+/// The observation that orders two writers of a key. The first is the edge's `from`, and the second
+/// its `to`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteEvidence<'h> {
     /// A list has an item of the first writer before an item of the second.
@@ -69,7 +71,8 @@ impl<'h> WriteEvidence<'h> {
     }
 }
 
-/// Returns the first of the longest reads of `key`, from which the checker takes the list's order, and its reader.
+/// Returns the first of the longest reads of `key`, from which the checker takes the list's order,
+/// and its reader.
 fn longest_read<'h>(history: &'h History, key: &Value) -> Option<(usize, &'h [Value])> {
     let answered =
         history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
@@ -89,7 +92,8 @@ fn written_values<'h>(operation: &'h Operation, key: &Value) -> impl Iterator<It
     })
 }
 
-/// Returns the values that `operation` read from `key` before writing it. Without an answer, its reads have no values.
+/// Returns the values that `operation` read from `key` before writing it. Without an answer, its
+/// reads have no values.
 fn reads_before_write<'h>(
     operation: &'h Operation,
     key: &Value,

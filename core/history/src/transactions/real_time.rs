@@ -1,6 +1,8 @@
 //! Strict serializability: no cycle of dependencies and real time (Elle's `-realtime` anomalies).
 //!
-//! A transaction precedes every transaction that is called after its response, which can mean n² edges. To avoid that, each call is also a node, with an edge to its transaction and one to the next call. A transaction then needs only one edge, to the first call after its response.
+//! A transaction precedes every transaction that is called after its response, which can mean n²
+//! edges. To avoid that, each call is also a node, with an edge to its transaction and one to the
+//! next call. A transaction then needs only one edge, to the first call after its response.
 
 use super::dependencies::Dependencies;
 use super::versions::Versions;
@@ -16,7 +18,8 @@ const REAL_TIME: usize = usize::MAX;
 
 /// Checks strict serializability. This takes nearly linear time if the history satisfies it.
 ///
-/// A cycle that needs real time is the first finding; see [`Finding::real_time`]. The others break serializability itself.
+/// A cycle that needs real time is the first finding; see [`Finding::real_time`]. The others break
+/// serializability itself.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`super::check`].
@@ -26,7 +29,8 @@ pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, E
     Ok(judge(history, &versions, work))
 }
 
-/// Checks strict serializability, but infers a register's version order from reads alone, as Maelstrom's checker does.
+/// Checks strict serializability, but infers a register's version order from reads alone, as
+/// Maelstrom's checker does.
 pub(crate) fn strictly_serializable_by_reads(
     history: &History,
     work: Work,
@@ -41,7 +45,8 @@ fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
     let searched = dependencies.collect(history, versions, &mut work).and_then(|()| {
         cycle_finding = cycle(history, &versions.committed, &dependencies.edges, &mut work)?;
         if cycle_finding.is_some() {
-            // The verdict is already certain, so running out of work for further findings is harmless.
+            // The verdict is already certain, so running out of work for further findings is
+            // harmless.
             _ = cycles(history, &mut dependencies, Isolation::Serializable, &mut Work(work.0 / 2));
         }
         Ok(())
@@ -78,7 +83,8 @@ fn cycle(
     if candidates.is_empty() {
         return Ok(None);
     }
-    // The edge that leads furthest back in time is the likeliest fault, and has the shortest return path.
+    // The edge that leads furthest back in time is the likeliest fault, and has the shortest return
+    // path.
     candidates.sort_by_cached_key(|&edge_index| {
         let from = &operations[edges[edge_index].from];
         let to = &operations[edges[edge_index].to];
@@ -107,7 +113,8 @@ fn anti_dependencies(edges: &[Edge], mut edge_indices: Vec<usize>) -> Vec<usize>
     edge_indices
 }
 
-/// Builds the real-time graph, whose nodes are the transactions followed by their calls. A transaction without a response precedes nothing.
+/// Builds the real-time graph, whose nodes are the transactions followed by their calls. A
+/// transaction without a response precedes nothing.
 fn real_time(history: &History, committed: &[bool]) -> Graph {
     let operations = &history.operations;
     let count = history.operations.len();
@@ -119,7 +126,8 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
         }
         if committed[index] {
             graph.add(count + index, index, REAL_TIME);
-            // A response and a call at the same instant are ordered only if they belong to the same client.
+            // A response and a call at the same instant are ordered only if they belong to the same
+            // client.
             let before = latest[operation.client]
                 .filter(|&i| operations[i].answered == Some(operation.called));
             before.into_iter().for_each(|before| graph.add(before, index, REAL_TIME));
@@ -135,7 +143,8 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
     graph
 }
 
-/// Removes from `cycle` the dependencies that a real-time edge can bypass. The first dependency is always kept.
+/// Removes from `cycle` the dependencies that a real-time edge can bypass. The first dependency is
+/// always kept.
 fn shorten_cycle(operations: &[Operation], cycle: &[&Edge]) -> Vec<Edge> {
     // For each position, the latest call from there on. The cycle ends where it began.
     let call = |position: usize| operations[cycle[position % cycle.len()].from].called;

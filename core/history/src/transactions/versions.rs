@@ -1,6 +1,8 @@
-//! The writer of each version, the set of committed transactions, and the known part of the version order.
+//! The writer of each version, the set of committed transactions, and the known part of the version
+//! order.
 //!
-//! A register's version is identified by its value, and a list's by its last item. The longest read of a list gives the order of its items, and items that no read returns come after those.
+//! A register's version is identified by its value, and a list's by its last item. The longest read
+//! of a list gives the order of its items, and items that no read returns come after those.
 
 use super::VersionOrder;
 use crate::{Access, Action, Error, History, Value};
@@ -8,7 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Versions<'h> {
     pub(super) keys: BTreeMap<&'h Value, KeyVersions<'h>>,
-    /// Whether each transaction committed: it either succeeded, or has no response but was read by one that succeeded.
+    /// Whether each transaction committed: it either succeeded, or has no response but was read by
+    /// one that succeeded.
     pub(super) committed: Vec<bool>,
     /// Whether the version order of some register is not fully known.
     pub(super) is_order_partial: bool,
@@ -20,7 +23,8 @@ pub(super) struct KeyVersions<'h> {
     pub(super) writes: BTreeMap<&'h Value, Write>,
     /// The longest read of a list, with the index of the reader.
     pub(super) longest_read: Option<(usize, &'h [Value])>,
-    /// Number of leading items of `longest_read` that are committed and distinct. Most reads are a prefix of these, so their items need no individual checks.
+    /// Number of leading items of `longest_read` that are committed and distinct. Most reads are a
+    /// prefix of these, so their items need no individual checks.
     valid_prefix_len: usize,
     /// The versions known to follow each version. The key `None` is the initial version.
     pub(super) successors: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
@@ -68,7 +72,9 @@ impl<'h> Versions<'h> {
         Ok(versions)
     }
 
-    /// Adds the version order that real time implies under strict serializability: a register's version precedes those whose writers were called after its writer returned. Only the successor that completed first is recorded, because real time leads on from there.
+    /// Adds the version order that real time implies under strict serializability: a register's
+    /// version precedes those whose writers were called after its writer returned. Only the
+    /// successor that completed first is recorded, because real time leads on from there.
     pub(super) fn follow_real_time(&mut self, history: &History) {
         for key in self.keys.values_mut().filter(|key| !key.is_list) {
             let operation = |write: &Write| &history.operations[write.writer];
@@ -169,7 +175,8 @@ impl<'h> KeyVersions<'h> {
         }
     }
 
-    /// Returns whether a list read contains only committed items, in version order and without duplicates.
+    /// Returns whether a list read contains only committed items, in version order and without
+    /// duplicates.
     pub(super) fn is_valid_prefix(&self, seen: &[Value]) -> bool {
         self.longest_read
             .is_some_and(|(_, longest)| longest[..self.valid_prefix_len].starts_with(seen))
@@ -213,7 +220,8 @@ impl<'h> KeyVersions<'h> {
         self.successors.insert(last, unread);
     }
 
-    /// Orders a register's versions by what their writers read. Returns whether the order is total, with no version having two possible successors.
+    /// Orders a register's versions by what their writers read. Returns whether the order is total,
+    /// with no version having two possible successors.
     fn order_register(
         &mut self,
         name: &'h Value,
@@ -236,7 +244,8 @@ impl<'h> KeyVersions<'h> {
     }
 }
 
-/// A map from a transaction and a key to the last value that the transaction read before writing that key.
+/// A map from a transaction and a key to the last value that the transaction read before writing
+/// that key.
 type ReadBeforeWrite<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
 
 fn reads_before_writes(history: &History) -> ReadBeforeWrite<'_> {

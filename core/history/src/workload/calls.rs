@@ -1,4 +1,5 @@
-//! Pairing of invocations with their outcomes, and the message formatting that all workload checkers share.
+//! Pairing of invocations with their outcomes, and the message formatting that all workload
+//! checkers share.
 
 use super::report::{Finding, Rules};
 use super::{Entry, Failure, Kind, Process};
@@ -15,12 +16,14 @@ pub(super) struct Call<'h> {
     pub(super) invoke: &'h Entry,
     /// The completion entry, or the invocation again if the history ends first.
     pub(super) end: &'h Entry,
-    /// The index of `invoke` in the history. Events are ordered by index, because many can share an instant of virtual time.
+    /// The index of `invoke` in the history. Events are ordered by index, because many can share an
+    /// instant of virtual time.
     pub(super) invoke_index: usize,
     pub(super) end_index: usize,
 }
 
-/// Returns the indices of the invocation and the completion of each client operation, in invocation order.
+/// Returns the indices of the invocation and the completion of each client operation, in invocation
+/// order.
 pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     let mut operations = Vec::new();
     let mut open = BTreeMap::new();
@@ -96,7 +99,8 @@ impl<'h> Call<'h> {
         Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
     }
 
-    /// Converts the call to an operation for the crate's general checkers. Its source position is its line in `history.edn`.
+    /// Converts the call to an operation for the crate's general checkers. Its source position is
+    /// its line in `history.edn`.
     pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
         let called = self.invoke_index as i64;
         let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
@@ -114,7 +118,8 @@ impl<'h> Call<'h> {
     }
 }
 
-/// Builds a history for the general checkers, in which each process is a client named after its node.
+/// Builds a history for the general checkers, in which each process is a client named after its
+/// node.
 pub(super) fn history<'c>(
     model: Model,
     pairs: impl IntoIterator<Item = (&'c Call<'c>, Operation)>,

@@ -1,6 +1,9 @@
-//! `g-counter` and `pn-counter`: a final read is the sum of all `ok` adds and of some of the `info` adds.
+//! `g-counter` and `pn-counter`: a final read is the sum of all `ok` adds and of some of the `info`
+//! adds.
 //!
-//! The strict rules also require a final read from every node. Each earlier read must lie between the sums of the negative and of the positive adds invoked so far, because a node may have seen any subset of those and no others.
+//! The strict rules also require a final read from every node. Each earlier read must lie between
+//! the sums of the negative and of the positive adds invoked so far, because a node may have seen
+//! any subset of those and no others.
 
 use super::calls::{Call, check_final_reads};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
@@ -8,7 +11,8 @@ use super::{Edn, Kind};
 use crate::Work;
 use crate::work::Exhausted;
 
-/// Inclusive ranges. Invariant: ascending, and no two touch. No history is long enough for 64-bit deltas to overflow 128 bits.
+/// Inclusive ranges. Invariant: ascending, and no two touch. No history is long enough for 64-bit
+/// deltas to overflow 128 bits.
 type Ranges = Vec<(i128, i128)>;
 
 pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
@@ -78,7 +82,8 @@ fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckRes
     result.findings.extend(errors.into_iter().take(1));
 }
 
-/// Returns all sums of the acknowledged adds plus a subset of the indeterminate ones. Small deltas are added first, because they close gaps and keep the number of ranges low.
+/// Returns all sums of the acknowledged adds plus a subset of the indeterminate ones. Small deltas
+/// are added first, because they close gaps and keep the number of ranges low.
 fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
     let (acknowledged, mut indeterminate): (Vec<_>, Vec<_>) =
         adds.iter().partition(|(call, _)| call.answer().is_some());

@@ -1,12 +1,15 @@
-//! EDN output. Unlike [`Value`](crate::Value), [`Edn`] distinguishes a report's keywords from a node's strings.
+//! EDN output. Unlike [`Value`](crate::Value), [`Edn`] distinguishes a report's keywords from a
+//! node's strings.
 
 use serde_json::Value as Json;
 use std::fmt::{self, Write};
 
-/// Maximum nesting depth written for a node's data. The crate's parser accepts 64 levels, some of which the enclosing report uses.
+/// Maximum nesting depth written for a node's data. The crate's parser accepts 64 levels, some of
+/// which the enclosing report uses.
 const DEPTH_MAX: usize = 48;
 
-/// A value of `results.edn` or `history.edn`. It is displayed on 1 line, without control characters.
+/// A value of `results.edn` or `history.edn`. It is displayed on 1 line, without control
+/// characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Edn {
@@ -108,7 +111,8 @@ impl fmt::Display for Quoted<'_> {
             match ch {
                 '"' | '\\' => write!(out, "\\{ch}")?,
                 '\n' => out.write_str("\\n")?,
-                // Line separators and bidirectional marks can garble a terminal just like control characters.
+                // Line separators and bidirectional marks can garble a terminal just like control
+                // characters.
                 '\0'..='\u{1f}'
                 | '\u{7f}'..='\u{9f}'
                 | '\u{2028}'..='\u{202e}'

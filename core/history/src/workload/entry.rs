@@ -1,8 +1,10 @@
-//! History entries in Jepsen's format: an operation appears once when it is invoked, and again with its outcome.
+//! History entries in Jepsen's format: an operation appears once when it is invoked, and again with
+//! its outcome.
 
 use serde_json::Value as Json;
 
-/// The protocol's error codes, each with its name and whether the operation definitely did not take effect.
+/// The protocol's error codes, each with its name and whether the operation definitely did not take
+/// effect.
 const CODES: [(i64, &str, bool); 11] = [
     (0, "timeout", false),
     (1, "node-not-found", true),
@@ -17,7 +19,8 @@ const CODES: [(i64, &str, bool); 11] = [
     (30, "txn-conflict", true),
 ];
 
-/// An event of a client or of the nemesis (the fault injector). Its Jepsen index is its position in the history.
+/// An event of a client or of the nemesis (the fault injector). Its Jepsen index is its position in
+/// the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Entry {
@@ -31,7 +34,8 @@ pub struct Entry {
     pub kind: Kind,
     /// The function, from the table of [the module](super), or the name of a fault.
     pub f: &'static str,
-    /// The argument or result. Invariant: nested at most 128 levels deep, like everything that `serde_json` parses.
+    /// The argument or result. Invariant: nested at most 128 levels deep, like everything that
+    /// `serde_json` parses.
     pub value: Json,
     /// The reason why the outcome is not `ok`.
     pub error: Option<Failure>,

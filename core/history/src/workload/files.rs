@@ -1,4 +1,5 @@
-//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse the first two.
+//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse
+//! the first two.
 
 use super::edn::Data;
 use super::{Edn, Entry, Failure, Process};
@@ -29,7 +30,8 @@ pub fn history_edn(history: &[Entry]) -> String {
     history.iter().enumerate().map(line).collect()
 }
 
-/// Renders `history.txt`: the process, type, function, value and error of each entry, separated by tabs.
+/// Renders `history.txt`: the process, type, function, value and error of each entry, separated by
+/// tabs.
 pub fn history_txt(history: &[Entry]) -> String {
     let line = |entry: &Entry| {
         let error = entry
@@ -76,7 +78,8 @@ fn process(entry: &Entry) -> Edn {
     }
 }
 
-/// Formats an entry's value. The steps of a transaction, `send` or `poll` begin with a keyword, as Elle expects.
+/// Formats an entry's value. The steps of a transaction, `send` or `poll` begin with a keyword, as
+/// Elle expects.
 fn value(entry: &Entry) -> String {
     let step = |step: &Json| match step.as_array().map(Vec::as_slice) {
         Some([Json::String(f), rest @ ..]) => {

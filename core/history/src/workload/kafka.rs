@@ -1,7 +1,9 @@
-//! `kafka`: each key is a log in which an offset has 1 message, no acknowledged message is lost, and clients move forward
-//! without skipping.
+//! `kafka`: each key is a log in which an offset has 1 message, no acknowledged message is lost,
+//! and clients move forward without skipping.
 //!
-//! Offsets may have gaps, so a skip is a jump over an entry that some send or poll has revealed. Maelstrom checks neither committed offsets nor whether a polled message was sent; the strict rules check both.
+//! Offsets may have gaps, so a skip is a jump over an entry that some send or poll has revealed.
+//! Maelstrom checks neither committed offsets nor whether a polled message was sent; the strict
+//! rules check both.
 
 mod steps;
 mod logs;

@@ -1,6 +1,7 @@
 //! `lin-kv`: each key is a linearizable register that starts empty.
 //!
-//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register and of one that does not hold `from`, so the strict rules require them to be linearizable too.
+//! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register
+//! and of one that does not hold `from`, so the strict rules require them to be linearizable too.
 
 use super::calls::{self, Call, canonical_value, format_json, items};
 use super::report::{CheckResult, Finding, Rules, validity};
@@ -94,7 +95,8 @@ fn judge(register: &Register, work: Work) -> (History, Verdict) {
     (history, verdict)
 }
 
-/// Converts `call` to an operation under the strict rules, in which errors 20 and 22 are observations.
+/// Converts `call` to an operation under the strict rules, in which errors 20 and 22 are
+/// observations.
 fn operation(call: &Call) -> Option<Operation> {
     let [key, argument] = items(&call.invoke.value) else { return None };
     let action = match (call.invoke.f, items(argument)) {

@@ -1,4 +1,5 @@
-//! The result of checking a workload. Both verdicts are derived from the findings, so a failure always has a reason.
+//! The result of checking a workload. Both verdicts are derived from the findings, so a failure
+//! always has a reason.
 
 use super::Edn;
 use crate::Holds;
@@ -17,9 +18,11 @@ pub struct Report {
     pub strict: Holds,
     /// An example of each kind of fault. Those that make the run invalid come first.
     pub findings: Vec<Finding>,
-    /// A sentence without a full stop that states what was and was not checked, for a run without findings.
+    /// A sentence without a full stop that states what was and was not checked, for a run without
+    /// findings.
     pub summary: String,
-    /// The times until values became permanently visible, for `broadcast` and `g-set`. `None` if no value did.
+    /// The times until values became permanently visible, for `broadcast` and `g-set`. `None` if no
+    /// value did.
     pub stable_latencies: Option<Latencies>,
     /// The parts `workload`, `stats` and `availability` of the result map.
     pub parts: Vec<(&'static str, Edn)>,
@@ -92,12 +95,14 @@ pub(super) struct CheckResult {
 }
 
 impl Report {
-    /// Returns the first finding that explains the verdict under `rules`, or `None` if the run is valid under them.
+    /// Returns the first finding that explains the verdict under `rules`, or `None` if the run is
+    /// valid under them.
     pub fn reason(&self, rules: Rules) -> Option<&Finding> {
         self.findings.iter().find(|finding| finding.rules <= rules)
     }
 
-    /// Returns the map for `results.edn`: the report's parts, the caller's `extra_parts` such as `net`, and both verdicts.
+    /// Returns the map for `results.edn`: the report's parts, the caller's `extra_parts` such as
+    /// `net`, and both verdicts.
     pub fn results(&self, extra_parts: impl IntoIterator<Item = (&'static str, Edn)>) -> Edn {
         let verdicts =
             [("strict-valid?", validity(self.strict)), ("valid?", validity(self.verdict))];

@@ -1,8 +1,14 @@
-//! Checker for `broadcast` and `g-set`: an added value is never lost, and is eventually read on every node.
+//! Checker for `broadcast` and `g-set`: an added value is never lost, and is eventually read on
+//! every node.
 //!
-//! In Jepsen's terms, a value is *known* from the first completion that proves its existence: that of its add, or of a read. Among the reads that end after the add was invoked, the one invoked last decides. If that read contains the value, the value is *stable*. If the read lacks it and began after it was known, it is *lost*; otherwise it is *never read*. The stable latency is the time from becoming known to the last read that lacked the value.
+//! In Jepsen's terms, a value is *known* from the first completion that proves its existence: that
+//! of its add, or of a read. Among the reads that end after the add was invoked, the one invoked
+//! last decides. If that read contains the value, the value is *stable*. If the read lacks it and
+//! began after it was known, it is *lost*; otherwise it is *never read*. The stable latency is the
+//! time from becoming known to the last read that lacked the value.
 //!
-//! The deciding read may come from any one node, so the strict rules check every final read. They also reject values that nobody added, and values that a read contains twice.
+//! The deciding read may come from any one node, so the strict rules check every final read. They
+//! also reject values that nobody added, and values that a read contains twice.
 
 use super::calls::{Call, canonical_value, check_final_reads, format_json};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Latencies, Missing, Rules};
@@ -105,7 +111,8 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     result
 }
 
-/// Collects the added values, processing reads from last to first. A value is searched for only until a read lacks it, so the cost is proportional to the total size of the reads.
+/// Collects the added values, processing reads from last to first. A value is searched for only
+/// until a read lacks it, so the cost is proportional to the total size of the reads.
 fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<'c>> {
     let mut elements = Vec::new();
     let mut index_by_value = BTreeMap::<Value, usize>::new();
@@ -124,7 +131,8 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
         });
     }
     let mut never_absent: BTreeSet<_> = (0..elements.len()).collect();
-    // For each value: the latest read in this loop that contained it, and the number of copies in that read.
+    // For each value: the latest read in this loop that contained it, and the number of copies in
+    // that read.
     let mut seen = vec![(usize::MAX, 0); elements.len()];
     for read in calls.iter().rev().filter(|call| call.invoke.f == "read" && call.answer().is_some())
     {
@@ -206,7 +214,8 @@ impl<'c> Element<'c> {
         }
     }
 
-    /// Returns the whole milliseconds from the value's confirmation to just after the invocation of `read`.
+    /// Returns the whole milliseconds from the value's confirmation to just after the invocation of
+    /// `read`.
     fn latency(&self, read: Option<&Call>) -> u64 {
         let Some((read, confirmation)) = read.zip(self.confirmed_by) else { return 0 };
         read.invoke.time.saturating_add(1).saturating_sub(confirmation.end.time) / 1_000_000

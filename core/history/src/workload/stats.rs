@@ -1,4 +1,5 @@
-//! Checks common to all workloads: each kind of operation succeeds at least once, and the overall success rate is high enough.
+//! Checks common to all workloads: each kind of operation succeeds at least once, and the overall
+//! success rate is high enough.
 
 use super::calls::Call;
 use super::report::{CheckResult, Finding, Rules};

@@ -1,6 +1,8 @@
 //! `txn-rw-register` and `txn-list-append`: the anomalies of [`transactions`], under Elle's names.
 //!
-//! The strict rules add what Maelstrom does not find: G0 among registers, reads of values that nobody wrote, `internal` under read committed, and cycles that appear only when real time orders a register's versions. They also do not count a search that exhausted its budget as a pass.
+//! The strict rules add what Maelstrom does not find: G0 among registers, reads of values that
+//! nobody wrote, `internal` under read committed, and cycles that appear only when real time orders
+//! a register's versions. They also do not count a search that exhausted its budget as a pass.
 
 mod interleaved;
 
@@ -15,7 +17,8 @@ use crate::{
 };
 use serde_json::Value as Json;
 
-/// The index of read uncommitted in [`Options::CONSISTENCY_MODELS`]. The following constants index the same array.
+/// The index of read uncommitted in [`Options::CONSISTENCY_MODELS`]. The following constants index
+/// the same array.
 const READ_UNCOMMITTED: usize = 0;
 const READ_COMMITTED: usize = 1;
 const SNAPSHOT: usize = 2;
@@ -120,7 +123,8 @@ impl<'c> Run<'c> {
         let mut caveat = verdict.caveat;
         let mut findings: Vec<_> =
             verdict.findings.iter().map(|found| self.finding(found)).collect();
-        // Report conflicting list reads first: the cycles are a consequence of them, and are less informative.
+        // Report conflicting list reads first: the cycles are a consequence of them, and are less
+        // informative.
         findings.sort_by_key(|(finding, _)| finding.name != "incompatible-order");
         for (finding, level) in findings {
             if finding.rules == Rules::Maelstrom
@@ -181,7 +185,8 @@ impl<'c> Run<'c> {
         Ok(())
     }
 
-    /// Converts a checker's finding to a workload finding, and returns it with the weakest level that it rules out.
+    /// Converts a checker's finding to a workload finding, and returns it with the weakest level
+    /// that it rules out.
     fn finding(&self, found: &verdict::Finding) -> (Finding, usize) {
         let sentence = self.sentence(found);
         let verdict::Finding::Anomaly { anomaly, edges } = found else {

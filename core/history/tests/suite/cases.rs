@@ -1,4 +1,5 @@
-//! Tests of the exercise solvers: edge cases, and published cases in the format of `switchyard solve`, with the expected answer under `then`.
+//! Tests of the exercise solvers: edge cases, and published cases in the format of
+//! `switchyard solve`, with the expected answer under `then`.
 
 use serde_json::{Value, json};
 use switchyard_history::cases::{kinds, solve};

@@ -76,7 +76,8 @@ fn each_model_names_its_violation() {
     }
 }
 
-/// Describes transactions that run one after another. Each takes one line, with its call and its answer.
+/// Describes transactions that run one after another. Each takes one line, with its call and its
+/// answer.
 fn describe_serial(transactions: &[&str]) -> String {
     let line = |steps| {
         format!(

@@ -1,4 +1,5 @@
-//! Compares the linearizability and sequential consistency checkers with their definitions, evaluated by trying every order without caching.
+//! Compares the linearizability and sequential consistency checkers with their definitions,
+//! evaluated by trying every order without caching.
 
 use crate::random::{Rng, VerdictCounts, history, operation};
 use std::collections::BTreeMap;
@@ -23,7 +24,8 @@ fn precedes_in_real_time(history: &History, first: usize, second: usize) -> bool
         || (earlier.key == later.key && precedes_in_client(history, first, second))
 }
 
-/// Returns whether some of the `remaining` operations, including all `required` ones, have a valid order that starts from `states`.
+/// Returns whether some of the `remaining` operations, including all `required` ones, have a valid
+/// order that starts from `states`.
 fn has_order(
     history: &History,
     before: Before,
@@ -223,7 +225,8 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
 
 #[test]
 fn many_lost_answers_do_not_hide_a_late_violation() {
-    // The lost writes explain the reads in countless ways; the last read needs a compare-and-set that cannot succeed.
+    // The lost writes explain the reads in countless ways; the last read needs a compare-and-set
+    // that cannot succeed.
     let mut operations = Vec::new();
     let mut add = |action, answer: Option<i64>| {
         let time = 2 * operations.len() as i64;
@@ -266,7 +269,8 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
     assert!(mismatches > 300, "{mismatches}");
 }
 
-/// Generates a history of a correct store, in which each operation takes effect atomically between its call and response.
+/// Generates a history of a correct store, in which each operation takes effect atomically between
+/// its call and response.
 fn recorded(clients: usize, keys: usize, count: usize) -> History {
     let mut rng = Rng(3);
     let mut idle_at = vec![0; clients];

@@ -1,11 +1,13 @@
-//! Tests of the history parsers: all formats give the same operations, and invalid input gives an error with its position.
+//! Tests of the history parsers: all formats give the same operations, and invalid input gives an
+//! error with its position.
 
 use crate::random::Rng;
 use switchyard_history::{
     Consistency, Holds, Model, Question, Value, describe, judge, read, read_all,
 };
 
-/// One history in every format: a write of 1, a compare-and-set to 2 without a response, a failed write of 3, and a read of 2.
+/// One history in every format: a write of 1, a compare-and-set to 2 without a response, a failed
+/// write of 3, and a read of 2.
 const FORMATS: [&str; 8] = [
     "INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\nINFO  jepsen.core - Worker 1 starts
 INFO  jepsen.util - 1   :invoke :cas    [1 2]\nINFO  jepsen.util - 1   :info :cas  :timed-out

@@ -8,7 +8,8 @@ use switchyard_history::{
 
 const KEYS: usize = 8;
 
-/// Generates a history. At each step a random client calls, has its transaction executed, or receives its response; 1 in 50 responses is lost. Written values repeat after `values` writes.
+/// Generates a history. At each step a random client calls, has its transaction executed, or
+/// receives its response; 1 in 50 responses is lost. Written values repeat after `values` writes.
 fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
     let mut store = vec![Value::Nil; KEYS];
     let mut operations = Vec::new();
@@ -53,7 +54,8 @@ fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
     history(Model::Transactions, operations)
 }
 
-/// Asserts that the verdict's order contains every completed transaction once, respects real time, and explains every response.
+/// Asserts that the verdict's order contains every completed transaction once, respects real time,
+/// and explains every response.
 fn assert_explains(history: &History, verdict: &Verdict) {
     assert_eq!(verdict.holds, Holds::Yes);
     let mut state = history.start(&Value::Nil);

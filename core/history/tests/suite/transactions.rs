@@ -1,4 +1,5 @@
-//! Compares the isolation checker with brute force: executing the transactions in every order, each on every snapshot that the level allows.
+//! Compares the isolation checker with brute force: executing the transactions in every order, each
+//! on every snapshot that the level allows.
 
 use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
 use switchyard_history::transactions::{self, Isolation};
@@ -10,7 +11,9 @@ use switchyard_history::{
 
 const COUNT: usize = 4;
 
-/// Generates transactions that each read some of two lists and then append their number to some. Returns the history and each list's order of writers. A read returns a prefix of that order, and a final transaction reads both lists in full.
+/// Generates transactions that each read some of two lists and then append their number to some.
+/// Returns the history and each list's order of writers. A read returns a prefix of that order, and
+/// a final transaction reads both lists in full.
 fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
     let mut versions =
         [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
@@ -178,7 +181,8 @@ fn cycles_with_real_time_agree_with_the_search() {
     assert!(names.len() >= 3, "{counts:?} {names:?}");
 }
 
-/// Builds a history of transactions without process IDs, each of which completes before the next is called.
+/// Builds a history of transactions without process IDs, each of which completes before the next is
+/// called.
 fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
     let events =
         |steps| format!("{{:type :invoke :value [{steps}]}}\n{{:type :ok :value [{steps}]}}\n");

@@ -1,4 +1,5 @@
-//! Compares the checkers for causal consistency, session guarantees, staleness and fencing with brute-force evaluations of their definitions.
+//! Compares the checkers for causal consistency, session guarantees, staleness and fencing with
+//! brute-force evaluations of their definitions.
 
 use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
 use switchyard_history::causal::{self, Causal};
@@ -56,7 +57,8 @@ fn returns_latest(history: &History, read: usize, writes: &[usize]) -> bool {
     reads(&history.operations[read]).into_iter().all(|(key, source)| last(key) == source)
 }
 
-/// Evaluates CC, CCv and CM by definitions 4 to 6 of Bouajjani et al., *On Verifying Causal Consistency*, using the smallest causal order.
+/// Evaluates CC, CCv and CM by definitions 4 to 6 of Bouajjani et al., *On Verifying Causal
+/// Consistency*, using the smallest causal order.
 fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let operations = &history.operations;
     let indices = 0..history.operations.len();
@@ -193,7 +195,8 @@ fn session_checker_agrees_with_trying_every_write_set() {
     assert!(counts.iter().all(|counts| counts.has_both(100)), "{counts:?}");
 }
 
-/// Assigns non-decreasing call times, and response times that make different clients' operations overlap.
+/// Assigns non-decreasing call times, and response times that make different clients' operations
+/// overlap.
 fn assign_times(rng: &mut Rng, history: &mut History) {
     let mut now = 0;
     let mut idle_at = vec![0; history.clients.len()];

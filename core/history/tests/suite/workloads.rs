@@ -63,7 +63,8 @@ fn report(workload: Workload, script: &'static str) -> Report {
     check(workload, &history(script), &Options::default())
 }
 
-/// Returns the names of the findings. Strict-only findings are in brackets, and undecided ones end with `?`.
+/// Returns the names of the findings. Strict-only findings are in brackets, and undecided ones end
+/// with `?`.
 fn finding_names(report: &Report) -> String {
     let names = report.findings.iter().map(|finding| {
         let name = finding.name.clone() + if finding.holds == Holds::Unknown { "?" } else { "" };

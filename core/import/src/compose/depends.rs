@@ -1,4 +1,5 @@
-//! Dependencies of a Compose service: `depends_on`, and services whose network or volumes it shares.
+//! Dependencies of a Compose service: `depends_on`, and services whose network or volumes it
+//! shares.
 
 use super::files::{Files, is_same_file};
 use super::text::flag;
@@ -48,7 +49,8 @@ struct Reader<'r, 'b> {
 }
 
 impl Reader<'_, '_> {
-    /// Adds a dependency on the service `name`. An undefined service is an error, unless it may be in a file that was not read; then it is skipped with a note.
+    /// Adds a dependency on the service `name`. An undefined service is an error, unless it may be
+    /// in a file that was not read; then it is skipped with a note.
     fn add(&mut self, mark: Mark, name: &str, condition: Condition) -> Result<(), ReadError> {
         if self.names.contains(name) {
             self.dependencies.conditions.insert(name.to_owned(), condition);
@@ -103,7 +105,8 @@ impl Reader<'_, '_> {
         Ok(())
     }
 
-    /// Adds implicit dependencies on the services whose network, volumes or processes this service shares.
+    /// Adds implicit dependencies on the services whose network, volumes or processes this service
+    /// shares.
     fn add_shared(&mut self) -> Result<(), ReadError> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
@@ -114,7 +117,8 @@ impl Reader<'_, '_> {
         let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
         let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;
         let volumes = read(node, "volumes_from", |list| read_each(list, text))?.unwrap_or_default();
-        // Modes have the form `service:name`, and volumes `name` or `name:ro`. Containers of other projects are skipped.
+        // Modes have the form `service:name`, and volumes `name` or `name:ro`. Containers of other
+        // projects are skipped.
         let from_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));
         let from_volumes = volumes.iter().map(|volume| volume.split(':').next().unwrap_or(volume));
         for name in from_modes.chain(from_volumes).filter(|name| self.names.contains(name)) {

@@ -1,4 +1,5 @@
-//! The `deploy` section of a Compose service: replicas, resources, restart policy, update order, placement.
+//! The `deploy` section of a Compose service: replicas, resources, restart policy, update order,
+//! placement.
 
 use super::restart;
 use super::text::integer;
@@ -104,7 +105,8 @@ fn read_amounts(
     note_unused_keys(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
 }
 
-/// Reads the devices that a container needs, such as a GPU. Docker lets containers share devices, so they only restrict the eligible nodes.
+/// Reads the devices that a container needs, such as a GPU. Docker lets containers share devices,
+/// so they only restrict the eligible nodes.
 fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
     let capabilities = |device: &Node| read(device, "capabilities", |list| read_each(list, text));
     for device in read_each(node, capabilities)?.into_iter().flatten().flatten() {
@@ -129,7 +131,8 @@ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
     }
 }
 
-/// Caps each resource request at its limit. A missing request becomes 0, because in Docker a limit reserves nothing. A limit of 0 means unlimited.
+/// Caps each resource request at its limit. A missing request becomes 0, because in Docker a limit
+/// reserves nothing. A limit of 0 means unlimited.
 pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     let limits = &mut spec.limits;
     let requests = &mut spec.requests;
@@ -143,7 +146,8 @@ pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     }
 }
 
-/// Returns Docker's default update strategy: replace one container at a time, stopping the old one first.
+/// Returns Docker's default update strategy: replace one container at a time, stopping the old one
+/// first.
 pub(super) fn one_by_one() -> UpdateStrategy {
     UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) }
 }
@@ -200,7 +204,9 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
     )
 }
 
-/// Enforces `max_replicas_per_node` through the spread constraint. If `min_domains` exceeds the number of `nodes`, the global minimum counts as 0, so no node may have more than `max_skew` containers.
+/// Enforces `max_replicas_per_node` through the spread constraint. If `min_domains` exceeds the
+/// number of `nodes`, the global minimum counts as 0, so no node may have more than `max_skew`
+/// containers.
 pub(super) fn cap_replicas_per_node(spec: &mut ServiceSpec, nodes: u16) {
     for spread in
         spec.spread.iter_mut().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule)

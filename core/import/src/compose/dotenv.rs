@@ -1,6 +1,7 @@
 //! `.env` files: a line `NAME=value` for each variable.
 //!
-//! A value may be single-quoted (literal), double-quoted (with variables and escapes such as `\n`) or unquoted, in which case ` #` begins a comment. Quoted values may span several lines.
+//! A value may be single-quoted (literal), double-quoted (with variables and escapes such as `\n`)
+//! or unquoted, in which case ` #` begins a comment. Quoted values may span several lines.
 
 /// A variable of a `.env` file.
 #[derive(Debug, PartialEq)]
@@ -58,7 +59,8 @@ fn strip_comment(value: &str) -> &str {
     if value.starts_with('#') { "" } else { value[..end].trim_end() }
 }
 
-/// Returns the unescaped text before the closing `quote` and the number of bytes consumed, including the quote. Returns `None` if the quote is not closed.
+/// Returns the unescaped text before the closing `quote` and the number of bytes consumed,
+/// including the quote. Returns `None` if the quote is not closed.
 fn quoted(text: &str, quote: char) -> Option<(String, usize)> {
     let mut value = String::new();
     let mut chars = text.char_indices();

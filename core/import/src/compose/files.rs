@@ -9,7 +9,8 @@ use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
 
 /// The maximum number of files parsed for one import.
 const FILES_MAX: usize = 200;
-/// The stride that encodes a file's index in a source position: `Mark::line` is offset by the index times this value. No file has this many lines.
+/// The stride that encodes a file's index in a source position: `Mark::line` is offset by the index
+/// times this value. No file has this many lines.
 const LINES_PER_FILE: u32 = 1 << 24;
 
 /// The files read so far for one Compose import, and the notes for the user.
@@ -35,7 +36,8 @@ impl<'b> Files<'b> {
         }
     }
 
-    /// Returns the text of the file at `path`, relative to the root file, or `None` if it is not available.
+    /// Returns the text of the file at `path`, relative to the root file, or `None` if it is not
+    /// available.
     pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
         let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
         let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else {
@@ -57,7 +59,8 @@ impl<'b> Files<'b> {
         Ok(self.text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
     }
 
-    /// Parses the YAML documents of a file, and encodes the file's index in the position of each value.
+    /// Parses the YAML documents of a file, and encodes the file's index in the position of each
+    /// value.
     pub fn parse<'t>(&mut self, path: &str, text: &'t str) -> Result<Vec<Node<'t>>, ReadError> {
         let file = self.names.len() as u32;
         if self.names.len() == FILES_MAX {
@@ -145,7 +148,8 @@ pub(super) fn folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
-/// Joins `path` to `folder` and resolves `.` and `..`. Absolute paths and URLs are returned unchanged.
+/// Joins `path` to `folder` and resolves `.` and `..`. Absolute paths and URLs are returned
+/// unchanged.
 pub(super) fn join(folder: &str, path: &str) -> String {
     if path.starts_with(['/', '~']) || path.contains(':') {
         return path.to_owned();

@@ -6,7 +6,8 @@ use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Health, Unhealthy};
 
-/// Returns Docker's default health check. A container that fails it is marked unhealthy and keeps running.
+/// Returns Docker's default health check. A container that fails it is marked unhealthy and keeps
+/// running.
 pub(super) fn default_health() -> Health {
     Health { unhealthy: Unhealthy::Mark, ..Health::default() }
 }

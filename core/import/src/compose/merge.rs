@@ -1,6 +1,7 @@
 //! Merge rules of Compose, for `extends` and for override files.
 //!
-//! Maps are merged, lists are concatenated, and any other value replaces the base value. A value tagged `!override` always replaces the base value, and `!reset` removes it.
+//! Maps are merged, lists are concatenated, and any other value replaces the base value. A value
+//! tagged `!override` always replaces the base value, and `!reset` removes it.
 
 use std::borrow::Cow;
 use switchyard_base::yaml::{Node, Pair, Value};
@@ -8,7 +9,8 @@ use switchyard_base::yaml::{Node, Pair, Value};
 /// Lists that are replaced as a whole.
 const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
 
-/// The maximum number of list entries converted to a map for merging. The conversion takes quadratic time.
+/// The maximum number of list entries converted to a map for merging. The conversion takes
+/// quadratic time.
 const ENTRIES_MAX: usize = 512;
 
 /// Merges `overlay` into `base`. The values of `overlay` take precedence.
@@ -44,7 +46,8 @@ fn merge_pair<'a>(base: &mut Vec<Pair<'a>>, overlay: &Pair<'a>) {
     }
 }
 
-/// Returns the merge tag (`!reset` or `!override`) of `node` with its value. The parser represents a tag as the only key of a map.
+/// Returns the merge tag (`!reset` or `!override`) of `node` with its value. The parser represents
+/// a tag as the only key of a map.
 fn tag<'n, 'a>(node: &'n Node<'a>) -> Option<&'n Pair<'a>> {
     match &node.value {
         Value::Map(pairs) if pairs.len() == 1 => {
@@ -76,7 +79,8 @@ pub(super) fn strip_merge_tags(node: &mut Node) {
     }
 }
 
-/// Converts a list of names or `key=value` entries to the equivalent map. Some service settings allow both forms.
+/// Converts a list of names or `key=value` entries to the equivalent map. Some service settings
+/// allow both forms.
 fn as_map(key: &str, node: &mut Node) {
     let Value::List(items) = &node.value else { return };
     let mut pairs: Vec<Pair> = Vec::new();

@@ -1,15 +1,20 @@
 //! Profiles: services that start only when one of their profiles is active.
 //!
-//! `docker compose up` starts the services without profiles and those of the profiles in `COMPOSE_PROFILES`. It rejects a file in which one of them depends on an inactive service; this importer starts that dependency instead. If no service would start, the first profile is activated, because an empty simulation is of little use.
+//! `docker compose up` starts the services without profiles and those of the profiles in
+//! `COMPOSE_PROFILES`. It rejects a file in which one of them depends on an inactive service; this
+//! importer starts that dependency instead. If no service would start, the first profile is
+//! activated, because an empty simulation is of little use.
 
 use super::Service;
 use crate::tree::Ignored;
 use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
 
-/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of profiles.
+/// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of
+/// profiles.
 pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &mut Ignored) {
-    // An empty list activates the profile named "", which files use for services that start unless another profile is chosen.
+    // An empty list activates the profile named "", which files use for services that start unless
+    // another profile is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();
     let starts = |service: &Service, active: &BTreeSet<&str>| {
         let is_active =

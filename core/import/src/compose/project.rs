@@ -43,7 +43,8 @@ impl Project {
         Ok(project)
     }
 
-    /// Reads the root file and all the files that it refers to. If it has one of the default names of `docker compose up`, its override file is applied too, as Docker does.
+    /// Reads the root file and all the files that it refers to. If it has one of the default names
+    /// of `docker compose up`, its override file is applied too, as Docker does.
     pub fn read_root_file<'t>(
         &mut self,
         name: &str,
@@ -84,7 +85,9 @@ impl Project {
         merged.ok_or_else(|| ReadError::unlocated("there is nothing here"))
     }
 
-    /// Moves the top-level services of a version 1 file under `services`, and interpolates variables. Labels are not interpolated: the simulation does not depend on them, and values from `.env` may be secret.
+    /// Moves the top-level services of a version 1 file under `services`, and interpolates
+    /// variables. Labels are not interpolated: the simulation does not depend on them, and values
+    /// from `.env` may be secret.
     fn prepare(&mut self, root: &mut Node) -> Result<(), ReadError> {
         if is_first_version(root) {
             let services =
@@ -138,7 +141,8 @@ impl Project {
         Ok(found)
     }
 
-    /// Adds the services of the files that `root` includes. Settings in `root` override the included ones.
+    /// Adds the services of the files that `root` includes. Settings in `root` override the
+    /// included ones.
     fn include(&mut self, root: &mut Node, files: &mut Files) -> Result<(), ReadError> {
         let Some(list) = field(root, "include") else { return Ok(()) };
         let listed = match &list.value {
@@ -201,7 +205,8 @@ impl Project {
             // The default `.env` is optional, so its absence needs no note.
             project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?;
         } else {
-            // The last file takes precedence. A variable keeps its first value, so load the files in reverse.
+            // The last file takes precedence. A variable keeps its first value, so load the files
+            // in reverse.
             for path in entry.env_files.iter().rev().filter(|path| *path != "/dev/null") {
                 let path = join(&self.folder, path);
                 if !project.load_env_file(&path, entry.mark, files)? {

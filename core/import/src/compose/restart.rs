@@ -7,7 +7,8 @@ use switchyard_base::hint::{hint, short};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Restart, RestartPolicy};
 
-/// Returns Docker's default restart settings: never restart. Once a policy is set, the backoff starts at 100 ms and doubles up to one minute. It resets after a container has run for 10 s.
+/// Returns Docker's default restart settings: never restart. Once a policy is set, the backoff
+/// starts at 100 ms and doubles up to one minute. It resets after a container has run for 10 s.
 pub(super) fn docker_default() -> Restart {
     Restart {
         policy: Some(RestartPolicy::Never),
@@ -18,7 +19,8 @@ pub(super) fn docker_default() -> Restart {
     }
 }
 
-/// Parses a service's `restart`: a policy name, or `on-failure:N` with the maximum number of restarts, where 0 means unlimited.
+/// Parses a service's `restart`: a policy name, or `on-failure:N` with the maximum number of
+/// restarts, where 0 means unlimited.
 pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadError> {
     let name = match node.value {
         Value::Bool(false) => "no".to_owned(),

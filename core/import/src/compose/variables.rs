@@ -1,6 +1,10 @@
-//! Interpolation of variables in Compose files: `$NAME`, `${NAME}`, and defaults for those that are unset or empty.
+//! Interpolation of variables in Compose files: `$NAME`, `${NAME}`, and defaults for those that are
+//! unset or empty.
 //!
-//! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` treat an empty value as unset; the forms without a colon do not. All may contain nested variables, and `$$` is a literal dollar sign. An unset variable is empty. An unset required variable is empty too, with a note, because files are often imported without their `.env`.
+//! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` treat an empty value as unset; the
+//! forms without a colon do not. All may contain nested variables, and `$$` is a literal dollar
+//! sign. An unset variable is empty. An unset required variable is empty too, with a note, because
+//! files are often imported without their `.env`.
 
 use super::dotenv;
 use crate::tree::Ignored;
@@ -38,7 +42,8 @@ impl Variables {
         self.values.entry(name.to_owned()).or_insert(value);
     }
 
-    /// Loads the variables of a `.env` file. Variables that were already set keep their values. Within the file, the last assignment wins.
+    /// Loads the variables of a `.env` file. Variables that were already set keep their values.
+    /// Within the file, the last assignment wins.
     pub fn load_dotenv(&mut self, path: &str, text: &str, ignored: &mut Ignored) {
         let mut updated = self.clone();
         let (lines, invalid_line) = dotenv::lines(text);
@@ -54,7 +59,8 @@ impl Variables {
         self.values = updated.values;
     }
 
-    /// Takes over the failed lookups and the byte count of `other`, which began as a clone of `self`.
+    /// Takes over the failed lookups and the byte count of `other`, which began as a clone of
+    /// `self`.
     pub fn merge_lookups(&mut self, other: Self) {
         self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
@@ -81,7 +87,8 @@ impl Variables {
         }
     }
 
-    /// Interpolates variables in all values of `node`, but not in keys. A string that expands to nothing becomes null, and such list items are removed.
+    /// Interpolates variables in all values of `node`, but not in keys. A string that expands to
+    /// nothing becomes null, and such list items are removed.
     pub fn substitute(&mut self, node: &mut Node) -> Result<(), ReadError> {
         match &mut node.value {
             Value::Text(text) if text.contains('$') => {
@@ -148,7 +155,8 @@ impl Variables {
         out + rest
     }
 
-    /// Expands `${name...}`, where `rest` follows the name. Returns `None` if `rest` is not valid Compose syntax.
+    /// Expands `${name...}`, where `rest` follows the name. Returns `None` if `rest` is not valid
+    /// Compose syntax.
     fn expand_braced(&mut self, name: &str, rest: &str, depth: u32) -> Option<String> {
         if rest.is_empty() {
             return Some(self.value(name));

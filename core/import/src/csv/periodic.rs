@@ -1,6 +1,10 @@
-//! A set of periodic tasks (Liu and Layland 1973): each releases a job at its phase and then once a period.
+//! A set of periodic tasks (Liu and Layland 1973): each releases a job at its phase and then once a
+//! period.
 //!
-//! A job is due at the next release unless its task has a deadline. The run lasts one hyperperiod, the least common multiple of the periods. If tasks have phases, it lasts the largest phase plus two hyperperiods, after which a feasible schedule repeats (Leung and Merrill 1980). The sources never end, so a later `until` yields more jobs.
+//! A job is due at the next release unless its task has a deadline. The run lasts one hyperperiod,
+//! the least common multiple of the periods. If tasks have phases, it lasts the largest phase plus
+//! two hyperperiods, after which a feasible schedule repeats (Leung and Merrill 1980). The sources
+//! never end, so a later `until` yields more jobs.
 
 use super::CLASSES_MAX;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -8,7 +12,8 @@ use switchyard_scenario::{
     Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec,
 };
 
-/// The approximate maximum number of jobs in a run of default length. Coprime periods can have a hyperperiod of years.
+/// The approximate maximum number of jobs in a run of default length. Coprime periods can have a
+/// hyperperiod of years.
 const JOBS_MAX: f64 = 100_000.0;
 
 /// Returns the end time of the run. Adds notes about it and about the assumed deadlines.
@@ -39,14 +44,16 @@ format!("the tasks are periodic, and their hyperperiod is too long to run: the r
     until
 }
 
-/// Returns a note if the utilisation exceeds 100 %. The note is needed because the run may end before any job is late, if deadlines exceed the periods or the run is cut short.
+/// Returns a note if the utilisation exceeds 100 %. The note is needed because the run may end
+/// before any job is late, if deadlines exceed the periods or the run is cut short.
 pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
     let demand = |task: &TaskSpec| {
         Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64)
     };
     let utilisation = tasks.iter().filter_map(demand).sum::<f64>()
         / nodes.iter().map(|node| node.cpu).sum::<f64>();
-    // Show at least 100.1 % for an overload. The tolerance below is for a sum of exactly 1 that rounding pushes above 1.
+    // Show at least 100.1 % for an overload. The tolerance below is for a sum of exactly 1 that
+    // rounding pushes above 1.
     let percent = (utilisation * 1_000.0 + 0.5).floor().max(1_001.0) / 10.0;
     (utilisation > 1.0 + 1e-9).then(|| {
         format!(
@@ -61,7 +68,9 @@ fn gcd(a: u64, b: u64) -> u64 {
     if b == 0 { a } else { gcd(b, a % b) }
 }
 
-/// Builds one source with the first job of every task, and one source per periodic task for its later jobs. The first jobs are separate because deterministic arrivals begin only after one interval.
+/// Builds one source with the first job of every task, and one source per periodic task for its
+/// later jobs. The first jobs are separate because deterministic arrivals begin only after one
+/// interval.
 pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioError> {
     let limit = SOURCES - 1;
     if tasks.iter().filter(|task| task.period.is_some()).count() > limit {

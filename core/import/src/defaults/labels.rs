@@ -21,7 +21,8 @@ const LEGACY_LABELS: [(&str, &str); 5] = [
     ("failure-domain.beta.kubernetes.io/region", REGION),
 ];
 
-/// Adds the default kubelet labels that are not set yet. If a label has a deprecated and a current key, also adds the missing one.
+/// Adds the default kubelet labels that are not set yet. If a label has a deprecated and a current
+/// key, also adds the missing one.
 pub fn label_as_kubelet(labels: &mut Labels) {
     let copy = |labels: &mut Labels, from: &str, to: &str| {
         if !labels.contains_key(to)

@@ -1,6 +1,12 @@
-//! Generates machines with the labels that services require, so that every service can be scheduled.
+//! Generates machines with the labels that services require, so that every service can be
+//! scheduled.
 //!
-//! There are three identical machines, or more if a service has anti-affinity to itself. The labels that each service requires are added to every machine, unless the machine has conflicting labels or would no longer match an earlier service. If no machine can accept them, new machines are added. Finally, all machines get the topology labels used by affinity and spread rules, such as zones. If containers are already bound to nodes that no file describes, those nodes are the initial machines.
+//! There are three identical machines, or more if a service has anti-affinity to itself. The labels
+//! that each service requires are added to every machine, unless the machine has conflicting labels
+//! or would no longer match an earlier service. If no machine can accept them, new machines are
+//! added. Finally, all machines get the topology labels used by affinity and spread rules, such as
+//! zones. If containers are already bound to nodes that no file describes, those nodes are the
+//! initial machines.
 
 use super::NODE_COUNT;
 use super::labels::{Labels, canonical_key, label_as_kubelet, other_value};
@@ -36,7 +42,8 @@ impl Machine {
         self.effective_labels.insert(HOSTNAME.to_owned(), name);
     }
 
-    /// Returns whether the machine matches at least one of the node selector `terms`, or `terms` is empty.
+    /// Returns whether the machine matches at least one of the node selector `terms`, or `terms` is
+    /// empty.
     pub fn meets(&self, terms: &[Match]) -> bool {
         terms.is_empty()
             || terms
@@ -44,7 +51,8 @@ impl Machine {
                 .any(|term| term.iter().all(|expression| expression.holds(&self.effective_labels)))
     }
 
-    /// Returns a copy of this machine (at `index`) relabelled to match `term`, or `None` if its labels conflict. `taken` holds the hostnames in use.
+    /// Returns a copy of this machine (at `index`) relabelled to match `term`, or `None` if its
+    /// labels conflict. `taken` holds the hostnames in use.
     fn with_term(
         &self,
         index: usize,
@@ -137,7 +145,8 @@ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
     machines
 }
 
-/// Returns the initial, unlabelled machines: those to which containers are already bound, or else enough for all containers.
+/// Returns the initial, unlabelled machines: those to which containers are already bound, or else
+/// enough for all containers.
 fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
     let names: BTreeSet<&String> = services.iter().flat_map(|service| &service.placed_on).collect();
     if !names.is_empty() {
@@ -163,7 +172,9 @@ fn is_bound_to(service: &ServiceSpec, machine: &Machine) -> bool {
     machine.name.as_ref().is_some_and(|name| service.placed_on.contains(name))
 }
 
-/// Adds the labels of `term` to every eligible machine that can accept them, or else creates up to `new_count` machines with them. A machine keeps matching the `earlier_requirements` that it matched before. Returns whether any machine got the labels.
+/// Adds the labels of `term` to every eligible machine that can accept them, or else creates up to
+/// `new_count` machines with them. A machine keeps matching the `earlier_requirements` that it
+/// matched before. Returns whether any machine got the labels.
 fn add_labels_or_nodes(
     machines: &mut Vec<Machine>,
     term: &[Expression],
@@ -207,7 +218,8 @@ pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usi
     (0..machines.len()).filter(|index| is_eligible(&machines[*index])).collect()
 }
 
-/// Returns the node selector terms of `service`, of which a node must match one. An empty list allows every node.
+/// Returns the node selector terms of `service`, of which a node must match one. An empty list
+/// allows every node.
 fn required_terms(service: &ServiceSpec) -> Vec<Match> {
     let equals = |(key, value): (&String, &String)| Expression {
         key: key.clone(),
@@ -222,7 +234,8 @@ fn required_terms(service: &ServiceSpec) -> Vec<Match> {
     }
 }
 
-/// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread constraints.
+/// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread
+/// constraints.
 fn anti_affinity_count(service: &ServiceSpec) -> u16 {
     let hard =
         service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
@@ -235,7 +248,8 @@ fn anti_affinity_count(service: &ServiceSpec) -> u16 {
     if has_self_anti_affinity { service.replicas.max(domains) } else { domains }.min(MACHINES_MAX)
 }
 
-/// Returns the topology keys of the affinity and spread rules, except the hostname, each with the number of distinct values it needs.
+/// Returns the topology keys of the affinity and spread rules, except the hostname, each with the
+/// number of distinct values it needs.
 fn domains(services: &[ServiceSpec]) -> BTreeMap<String, u16> {
     let mut domains = BTreeMap::new();
     for service in services {

@@ -1,6 +1,11 @@
-//! The direction of a graph's edges: from the task that runs first, or from the task that depends on another.
+//! The direction of a graph's edges: from the task that runs first, or from the task that depends
+//! on another.
 //!
-//! Workflow engines (Snakemake, Nextflow, Airflow, Ninja), makefile2graph and pydeps draw `a -> b` if `a` runs before `b`. Terraform, Bazel, Buck, CMake, Gradle, cargo-depgraph, Maven, systemd and the module graphs of Go and JavaScript draw `a -> b` if `a` depends on `b`. The tool is detected from the graph's name, its attributes or the form of its vertex names. The graph attribute `arrows=depends_on` or `arrows=runs_before` overrides the detection.
+//! Workflow engines (Snakemake, Nextflow, Airflow, Ninja), makefile2graph and pydeps draw `a -> b`
+//! if `a` runs before `b`. Terraform, Bazel, Buck, CMake, Gradle, cargo-depgraph, Maven, systemd
+//! and the module graphs of Go and JavaScript draw `a -> b` if `a` depends on `b`. The tool is
+//! detected from the graph's name, its attributes or the form of its vertex names. The graph
+//! attribute `arrows=depends_on` or `arrows=runs_before` overrides the detection.
 
 use super::parser::Graph;
 use switchyard_base::hint::short;
@@ -18,7 +23,8 @@ pub(crate) enum Arrows {
 /// The graph attribute that sets the meaning of the edges.
 const KEY: &str = "arrows";
 
-/// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to the user.
+/// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to
+/// the user.
 pub(super) fn detect(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
     if let Some((value, mark)) = graph.attributes.get(KEY) {
         let word: String = value.to_lowercase().chars().filter(char::is_ascii_alphabetic).collect();
@@ -104,7 +110,8 @@ fn runs_before(graph: &Graph) -> bool {
     let attribute = |key: &str| graph.attributes.get(key).map_or("", |(value, _)| value.as_str());
     let is_numbered =
         |name: &str| name.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok());
-    // Recognise Snakemake, Nextflow and Ninja by the graph's name, Airflow and pydeps by its attributes, and makefile2graph by its vertex names.
+    // Recognise Snakemake, Nextflow and Ninja by the graph's name, Airflow and pydeps by its
+    // attributes, and makefile2graph by its vertex names.
     ["snakemake_dag", "flowchart", "ninja"].contains(&graph.name.to_lowercase().as_str())
         || attribute("labelloc") == "t" && attribute("label") == graph.name
         || attribute("concentrate") == "true"

@@ -36,7 +36,9 @@ fn display_name(vertex: &Vertex, graph: &str) -> String {
     texts.find(|text| !text.is_empty()).unwrap_or_else(|| "?".to_owned())
 }
 
-/// Expands the escapes in `label`: `\N` is the vertex name, `\G` the graph name, and `\n`, `\l` and `\r` end a line. A record label, such as `{<in> align|{reads|index}}`, yields the text of its fields without their ports.
+/// Expands the escapes in `label`: `\N` is the vertex name, `\G` the graph name, and `\n`, `\l` and
+/// `\r` end a line. A record label, such as `{<in> align|{reads|index}}`, yields the text of its
+/// fields without their ports.
 fn unescaped(label: &str, vertex: &str, graph: &str, is_record: bool) -> String {
     let mut text = String::with_capacity(label.len());
     let mut in_port = false;
@@ -66,7 +68,8 @@ fn one_line(text: &str) -> String {
         .join(" ")
 }
 
-/// Returns the plain text of an HTML label such as `<b>align</b><br/>A`, with tags replaced by spaces and entities decoded.
+/// Returns the plain text of an HTML label such as `<b>align</b><br/>A`, with tags replaced by
+/// spaces and entities decoded.
 pub(super) fn html_text(html: &str) -> String {
     let mut text = String::with_capacity(html.len());
     let mut rest = html;

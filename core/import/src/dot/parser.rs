@@ -85,7 +85,8 @@ struct Block {
     chain: Chain,
 }
 
-/// A partly parsed statement such as `a -> {b c}`, with the set of vertices of each endpoint so far.
+/// A partly parsed statement such as `a -> {b c}`, with the set of vertices of each endpoint so
+/// far.
 #[derive(Default)]
 struct Chain {
     ends: Vec<BTreeSet<usize>>,
@@ -223,13 +224,15 @@ impl<'a> Parser<'a> {
         self.after_endpoint(blocks)
     }
 
-    /// Opens a subgraph if one starts here, as a statement or as an edge endpoint. Returns whether it did.
+    /// Opens a subgraph if one starts here, as a statement or as an edge endpoint. Returns whether
+    /// it did.
     fn open_subgraph(&mut self, blocks: &mut Vec<Block>) -> Result<bool, ReadError> {
         let has_keyword = self.eat_keyword("subgraph")?;
         let name = if has_keyword { self.name()? } else { None };
         let is_legend = name.is_some_and(|(name, _)| name == "clusterLegend");
         if !self.eat(&Token::Punctuation('{'))? {
-            // `subgraph x` without a body refers to an earlier subgraph, which the parser has not kept.
+            // `subgraph x` without a body refers to an earlier subgraph, which the parser has not
+            // kept.
             return if has_keyword { self.expected("{") } else { Ok(false) };
         }
         if blocks.len() > DEPTH_MAX {

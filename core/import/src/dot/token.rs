@@ -6,7 +6,8 @@ use switchyard_base::yaml::{Mark, ReadError};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
-    /// An identifier: a bare word, a number, a quoted string or HTML. `plain` is set for bare words, which alone can be keywords.
+    /// An identifier: a bare word, a number, a quoted string or HTML. `plain` is set for bare
+    /// words, which alone can be keywords.
     Name { text: String, plain: bool },
     /// The directed edge operator `->`.
     Arrow,

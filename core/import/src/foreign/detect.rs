@@ -1,7 +1,7 @@
 //! Recognises a [`ForeignFile`] by its beginning, which may end in the middle of a value.
 //!
-//! A match refuses the file, so each rule needs the structure of its format. A scenario, a manifest or a history may
-//! well quote a log line or carry a trace ID.
+//! A match refuses the file, so each rule needs the structure of its format. A scenario, a manifest
+//! or a history may well quote a log line or carry a trace ID.
 
 use super::ForeignFile;
 use crate::table;
@@ -114,7 +114,8 @@ fn log_line_kind(line: &str) -> Option<ForeignFile> {
     }
 }
 
-/// Removes a prefix of the form `shape`, in which `0` is any digit, `A` any capital letter and `.` any character.
+/// Removes a prefix of the form `shape`, in which `0` is any digit, `A` any capital letter and `.`
+/// any character.
 fn strip_shape<'a>(text: &'a str, shape: &str) -> Option<&'a str> {
     let (prefix, rest) = text.split_at_checked(shape.len())?;
     let fits = |(byte, expected): (u8, u8)| match expected {

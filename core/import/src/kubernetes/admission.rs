@@ -1,6 +1,9 @@
-//! Admission control: turns a pod spec into the pod that the scheduler sees, or into the reason for rejecting it.
+//! Admission control: turns a pod spec into the pod that the scheduler sees, or into the reason for
+//! rejecting it.
 //!
-//! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps the values that it was admitted with. A class counts as missing only if the files define other classes of the same kind. Quotas are applied last, in [`super::quota`].
+//! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps the
+//! values that it was admitted with. A class counts as missing only if the files define other
+//! classes of the same kind. Quotas are applied last, in [`super::quota`].
 
 use super::limits::{self, LimitRangeItem};
 use super::object::Object;
@@ -29,9 +32,11 @@ pub enum PodStage {
 pub struct AdmittedPod {
     pub template: PodTemplate,
     pub charge: QuotaCharge,
-    /// The kind and name of each class that the pod refers to and that cannot be checked, because the files do not list the classes of that kind.
+    /// The kind and name of each class that the pod refers to and that cannot be checked, because
+    /// the files do not list the classes of that kind.
     pub unknown_classes: Vec<(&'static str, String)>,
-    /// The reason why the API server would reject the pod. Existing pods are not removed because of it.
+    /// The reason why the API server would reject the pod. Existing pods are not removed because of
+    /// it.
     pub denial: Option<Denial>,
 }
 
@@ -42,7 +47,8 @@ pub enum Denial {
         kind: &'static str,
         name: String,
     },
-    /// A violation of a LimitRange. `detail` is the bound with its resource name, or only the resource name for a ratio.
+    /// A violation of a LimitRange. `detail` is the bound with its resource name, or only the
+    /// resource name for a ratio.
     LimitRange {
         range: String,
         subject: String,
@@ -85,7 +91,8 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Records `object` if it is a PriorityClass, RuntimeClass or LimitRange. Returns whether it was one.
+    /// Records `object` if it is a PriorityClass, RuntimeClass or LimitRange. Returns whether it
+    /// was one.
     pub fn try_add(&mut self, object: &Object) -> Result<bool, ReadError> {
         let node = object.node;
         let mut template = PodTemplate::default();
@@ -207,7 +214,8 @@ impl Admission {
         let mut amounts = spec.amounts.clone();
         let limits =
             || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
-        // A pod from a live cluster was already admitted, perhaps before the limit range existed, so it gets no defaults.
+        // A pod from a live cluster was already admitted, perhaps before the limit range existed,
+        // so it gets no defaults.
         if stage == PodStage::New || !spec.was_admitted {
             limits().for_each(|limit| limit.apply_defaults(&mut amounts));
         }

@@ -11,7 +11,8 @@ use switchyard_base::yaml::{Node, ReadError};
 enum Role {
     Main,
     Init,
-    /// An init container that keeps running alongside the main containers and later init containers.
+    /// An init container that keeps running alongside the main containers and later init
+    /// containers.
     Sidecar,
 }
 
@@ -32,7 +33,9 @@ pub struct Amounts {
 }
 
 impl Amounts {
-    /// Parses the resources of a pod `spec` with the API server's defaults. A container's request defaults to its limit. A pod-level request defaults to the pod-level limit if no container requests that resource.
+    /// Parses the resources of a pod `spec` with the API server's defaults. A container's request
+    /// defaults to its limit. A pod-level request defaults to the pod-level limit if no container
+    /// requests that resource.
     pub(super) fn from_spec(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
         let mut containers = required(spec, "containers", |list| {
             read_each(list, |container| read_container(container, Role::Main))
@@ -61,7 +64,8 @@ impl Amounts {
         Ok(Self { containers, pod_level })
     }
 
-    /// Applies an in-place resize from the status of `pod`: each container holds the larger of its desired and actual requests. Desired requests that the kubelet found infeasible are ignored.
+    /// Applies an in-place resize from the status of `pod`: each container holds the larger of its
+    /// desired and actual requests. Desired requests that the kubelet found infeasible are ignored.
     pub fn resize(&mut self, pod: &Node) -> Result<(), ReadError> {
         let is_infeasible = condition(pod, "PodResizePending")
             .and_then(|pending| text_at(pending, &["reason"]))
@@ -93,7 +97,8 @@ impl Amounts {
         Ok(())
     }
 
-    /// Returns whether `self` has every container of `template`, with all the requests and limits that the template specifies.
+    /// Returns whether `self` has every container of `template`, with all the requests and limits
+    /// that the template specifies.
     pub fn covers(&self, template: &Self) -> bool {
         let includes = |actual: &Container, expected: &Container| {
             let mut merged = actual.clone();
@@ -113,7 +118,8 @@ impl Amounts {
             })
     }
 
-    /// Adds the containers to `pod`. Returns their total requests and limits, excluding the pod overhead.
+    /// Adds the containers to `pod`. Returns their total requests and limits, excluding the pod
+    /// overhead.
     pub fn apply_to_template(&self, pod: &mut PodTemplate) -> Container {
         let mut sidecars = Container::default();
         let mut total = Container::default();
@@ -127,7 +133,8 @@ impl Amounts {
             (if *role == Role::Init { &mut pod.init_containers } else { &mut pod.containers })
                 .push(amounts);
         }
-        // Resources of the pod as a whole are at least those of its containers, so they count like an init container's.
+        // Resources of the pod as a whole are at least those of its containers, so they count like
+        // an init container's.
         pod.init_containers.extend(self.pod_level.clone());
         pod.containers
             .iter()
@@ -140,7 +147,8 @@ impl Amounts {
         total
     }
 
-    /// Returns the names of the containers and then the init containers, in the order used by [`Self::apply_to_template`].
+    /// Returns the names of the containers and then the init containers, in the order used by
+    /// [`Self::apply_to_template`].
     pub fn container_names(&self) -> Vec<String> {
         let select = |is_init| {
             self.containers

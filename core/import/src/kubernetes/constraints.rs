@@ -13,7 +13,8 @@ use switchyard_scenario::{
     TolerationOperator, Unsatisfied,
 };
 
-/// Copies the labels and constraints of `pod` to `service`. `pod` is the result of admitting `spec`.
+/// Copies the labels and constraints of `pod` to `service`. `pod` is the result of admitting
+/// `spec`.
 pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &mut Context) {
     service.labels.clone_from(&pod.labels);
     service.node_selector.clone_from(&pod.node_selector);
@@ -72,10 +73,12 @@ pub fn add_anti_affinity(service: &mut ServiceSpec) {
     service.affinity.anti.required.push(PodTerm { labels: selector, ..PodTerm::default() });
 }
 
-/// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it needs the port exclusively.
+/// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it
+/// needs the port exclusively.
 fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
-    // The number of generated machines depends on each service's anti-affinity to itself, so use that form if there are no nodes.
+    // The number of generated machines depends on each service's anti-affinity to itself, so use
+    // that form if there are no nodes.
     if cx.nodes.is_empty() || entries >= ENTRIES_MAX {
         if !cx.nodes.is_empty() {
             cx.ignored.add(format!(
@@ -95,7 +98,8 @@ fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     }
 }
 
-/// Converts a node selector term. The only selectable field is the node's name, which becomes the hostname label.
+/// Converts a node selector term. The only selectable field is the node's name, which becomes the
+/// hostname label.
 fn node_term(term: &NodeTerm, cx: &Context) -> Match {
     let mut fields = expressions(&term.fields);
     for field in fields.iter_mut().filter(|field| field.key == "metadata.name") {

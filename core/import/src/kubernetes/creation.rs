@@ -1,6 +1,8 @@
-//! Decides which pods are created. A scenario has no admission control, so a service gets only the replicas that would be admitted.
+//! Decides which pods are created. A scenario has no admission control, so a service gets only the
+//! replicas that would be admitted.
 //!
-//! Quotas are charged for existing pods first, then for the workloads in file order. A job releases its share of a quota when it ends.
+//! Quotas are charged for existing pods first, then for the workloads in file order. A job releases
+//! its share of a quota when it ends.
 
 use super::admission::{AdmittedPod, Denial, LimitBound, PRIORITY_CLASS};
 use super::constraints::{add_anti_affinity, match_nothing};
@@ -28,7 +30,8 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
     }
 }
 
-/// Splits the unscheduled replicas into a second service if they differ from the scheduled ones, because all containers of a service are identical.
+/// Splits the unscheduled replicas into a second service if they differ from the scheduled ones,
+/// because all containers of a service are identical.
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
     let ConvertedService { service, next_pod, existing_pods, is_held, .. } = converted;
     let placed = service.placed_on.len() as u16;
@@ -107,14 +110,16 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
         _ => format!("{name} gets only {created} of its {wanted} pods: {cause}"),
     });
     service.replicas = created;
-    // A daemon runs on every eligible node and has no replica count, so limit it as an ordinary service.
+    // A daemon runs on every eligible node and has no replica count, so limit it as an ordinary
+    // service.
     if service.kind == ServiceKind::Daemon {
         service.kind = ServiceKind::Service;
         add_anti_affinity(service);
     }
 }
 
-/// Returns whether a DaemonSet would create `pod` on `node`. Its controller tolerates node condition taints automatically.
+/// Returns whether a DaemonSet would create `pod` on `node`. Its controller tolerates node
+/// condition taints automatically.
 fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
     let is_tolerated = |taint: &Taint| {
         taint.effect == Effect::PreferNoSchedule
@@ -130,7 +135,8 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
         && node.taints.iter().all(is_tolerated)
 }
 
-/// Adds a note for each class that is not in the file, unless existing pods already show its effect.
+/// Adds a note for each class that is not in the file, unless existing pods already show its
+/// effect.
 fn note_unknown_classes(
     ConvertedService { service, next_pod, existing_pods, .. }: &ConvertedService,
     cx: &mut Context,

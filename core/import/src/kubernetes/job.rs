@@ -39,7 +39,8 @@ pub fn workload(
     Ok(Some(converted))
 }
 
-/// Converts the `spec` of a Job. `restart` is the policy that the controller fills in if the pods have none. The API server rejects a Job without any.
+/// Converts the `spec` of a Job. `restart` is the policy that the controller fills in if the pods
+/// have none. The API server rejects a Job without any.
 fn job(
     name: String,
     spec: &Node,
@@ -90,7 +91,8 @@ fn job(
     Ok(converted)
 }
 
-/// Scales `parts` to zero if `spec` is suspended, which is how Kueue holds a job until there is capacity. Returns whether it is suspended.
+/// Scales `parts` to zero if `spec` is suspended, which is how Kueue holds a job until there is
+/// capacity. Returns whether it is suspended.
 fn apply_suspend(
     parts: &mut [ConvertedService],
     spec: &Node,
@@ -158,7 +160,8 @@ fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService
     })
 }
 
-/// Converts a Kubeflow job to one service per role, such as master or worker. Returns `None` for other kinds in that API group.
+/// Converts a Kubeflow job to one service per role, such as master or worker. Returns `None` for
+/// other kinds in that API group.
 fn kubeflow_job(
     object: &Object,
     cx: &mut Context,
@@ -181,7 +184,8 @@ fn kubeflow_job(
     Ok(Some(converted))
 }
 
-/// Converts one group of identical pods in a job with several roles. `class` is the default priority class.
+/// Converts one group of identical pods in a job with several roles. `class` is the default
+/// priority class.
 fn replica_group(
     name: String,
     node: &Node,

@@ -1,4 +1,5 @@
-//! Limit ranges, as the admission plugin LimitRanger applies them to a new pod: defaults first, then bounds.
+//! Limit ranges, as the admission plugin LimitRanger applies them to a new pod: defaults first,
+//! then bounds.
 
 use super::admission::{Denial, LimitBound};
 use super::amounts::{Amounts, merge};
@@ -26,7 +27,9 @@ pub struct LimitRangeItem {
 }
 
 impl LimitRangeItem {
-    /// Parses the entries of a LimitRange with the API server's defaults. The default limit is `default`, or else `max`. The default request is `defaultRequest`, or else the default limit, or else `min`.
+    /// Parses the entries of a LimitRange with the API server's defaults. The default limit is
+    /// `default`, or else `max`. The default request is `defaultRequest`, or else the default
+    /// limit, or else `min`.
     pub fn read_all(object: &Object) -> Result<Vec<Self>, ReadError> {
         let namespace = object.namespace()?;
         let name = object.name()?;
@@ -66,7 +69,8 @@ impl LimitRangeItem {
         }
     }
 
-    /// Returns the reason why this entry rejects a pod with `amounts`, if any. `total` is the total for the whole pod.
+    /// Returns the reason why this entry rejects a pod with `amounts`, if any. `total` is the total
+    /// for the whole pod.
     pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
             "Container" => amounts.containers.iter().find_map(|container| {
@@ -115,7 +119,8 @@ impl LimitRangeItem {
     }
 }
 
-/// Returns a denial if a container's request exceeds its limit, which can happen when the limit is a default.
+/// Returns a denial if a container's request exceeds its limit, which can happen when the limit is
+/// a default.
 pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
     amounts.containers.iter().find_map(|container| {
         let Container { requests, limits, .. } = &container.amounts;

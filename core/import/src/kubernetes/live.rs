@@ -1,7 +1,9 @@
-//! A live cluster, as `kubectl get ... -o yaml` prints it: owner references, and pods on their nodes.
+//! A live cluster, as `kubectl get ... -o yaml` prints it: owner references, and pods on their
+//! nodes.
 //!
-//! An owner and its dependents are merged: a Deployment, its ReplicaSets and their pods are one service, whose
-//! containers are placed where the pods are. Pods whose owner is not in the file are grouped by its name.
+//! An owner and its dependents are merged: a Deployment, its ReplicaSets and their pods are one
+//! service, whose containers are placed where the pods are. Pods whose owner is not in the file are
+//! grouped by its name.
 
 use super::admission::{AdmittedPod, PodStage};
 use super::constraints::one_of;
@@ -34,7 +36,8 @@ const OWNER_DEPTH_MAX: usize = 8;
 /// The objects of a file, with the existing pods grouped by their top-level owner.
 #[derive(Default)]
 pub struct Cluster<'o, 'n, 'a> {
-    /// The top-level objects, which no controller in the file owns, each with its existing pods. Includes objects that are not workloads.
+    /// The top-level objects, which no controller in the file owns, each with its existing pods.
+    /// Includes objects that are not workloads.
     pub roots: Vec<(&'o Object<'n, 'a>, Vec<Pod<'o, 'n, 'a>>)>,
     /// The pods whose owner is not in the file, grouped by owner.
     pub orphans: BTreeMap<Key, Vec<Pod<'o, 'n, 'a>>>,
@@ -50,7 +53,8 @@ pub struct Pod<'o, 'n, 'a> {
 }
 
 impl Pod<'_, '_, '_> {
-    /// Returns the pod's spec without `nodeName`, which was the scheduler's choice and is not a constraint.
+    /// Returns the pod's spec without `nodeName`, which was the scheduler's choice and is not a
+    /// constraint.
     fn spec(&self, cx: &mut Context) -> Result<PodSpec, ReadError> {
         let spec = read_spec(self.object.node, cx).map_err(|error| self.object.locate(error))?;
         Ok(PodSpec { node_name: None, ..spec })
@@ -153,7 +157,8 @@ pub fn makes_pods(object: &Object) -> bool {
     is_workload || object.group == "serving.knative.dev"
 }
 
-/// Returns whether `object` is a finished pod or job, or a pod that is being deleted. Such objects hold no resources.
+/// Returns whether `object` is a finished pod or job, or a pod that is being deleted. Such objects
+/// hold no resources.
 fn has_finished(object: &Object) -> Result<bool, ReadError> {
     let metadata = field(object.node, "metadata");
     let status = field(object.node, "status");
@@ -178,7 +183,8 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
     })
 }
 
-/// Returns whether other objects make `object` redundant: it is an old ReplicaSet with no replicas, or a job with several roles whose dependents are in the file.
+/// Returns whether other objects make `object` redundant: it is an old ReplicaSet with no replicas,
+/// or a job with several roles whose dependents are in the file.
 fn is_replaced(object: &Object, owner_keys: &BTreeSet<&Key>) -> bool {
     let replicas = || {
         field(object.node, "spec")
@@ -198,7 +204,8 @@ fn is_replaced(object: &Object, owner_keys: &BTreeSet<&Key>) -> bool {
     }
 }
 
-/// Returns the key of the controller of a pod whose `owner` is not in the file. A static pod's name ends with its node's name, which is removed.
+/// Returns the key of the controller of a pod whose `owner` is not in the file. A static pod's name
+/// ends with its node's name, which is removed.
 fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, ReadError> {
     let name = match owner.kind.as_str() {
         "Node" => {
@@ -240,7 +247,9 @@ pub fn place_existing_pods(
     Ok(())
 }
 
-/// Takes requests and priorities from existing pods, which include the changes made by admission. Replicas differ only by revision, so one bound pod represents all bound pods, and one pending pod all pending ones.
+/// Takes requests and priorities from existing pods, which include the changes made by admission.
+/// Replicas differ only by revision, so one bound pod represents all bound pods, and one pending
+/// pod all pending ones.
 fn adopt_pod_demands(
     converted: &mut ConvertedService,
     pods: &[Pod],
@@ -320,7 +329,8 @@ pub fn orphan_services(
     let mut has_pending = false;
     for pod in pods {
         if is_known_kind && let Some((converted, pods)) = groups.first_mut() {
-            // Prefer a pending pod as the template, because its constraints are the ones that the simulation exercises.
+            // Prefer a pending pod as the template, because its constraints are the ones that the
+            // simulation exercises.
             if pod.node.is_none()
                 && !has_pending
                 && let Ok(pending) = pod.service(&owner.name, cx)

@@ -37,7 +37,8 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
         node.taints = read_list(spec, "taints", taint)?;
         read(spec, "unschedulable", flag).map(|flag| node.unschedulable = flag == Some(true))
     })?;
-    // Kubernetes adds these taints within seconds of a cordon or a changed condition, so add them if they are missing.
+    // Kubernetes adds these taints within seconds of a cordon or a changed condition, so add them
+    // if they are missing.
     let is_down = !condition(object.node, "Ready").is_none_or(is_condition_true);
     for (keys, applies) in
         [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)]
@@ -53,7 +54,8 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     Ok(node)
 }
 
-/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods refer to its name and taints.
+/// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods
+/// refer to its name and taints.
 pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
     defaults::label_as_kubelet(&mut node.labels);

@@ -1,4 +1,5 @@
-//! Finds the Kubernetes objects in a file: as documents, inside Lists and Templates, or in the maps and arrays that generators print.
+//! Finds the Kubernetes objects in a file: as documents, inside Lists and Templates, or in the maps
+//! and arrays that generators print.
 
 use super::source;
 use super::value::at;
@@ -87,7 +88,8 @@ impl Object<'_, '_> {
             .map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
     }
 
-    /// Returns the Deployment of a pod whose `owner` is a ReplicaSet. A ReplicaSet's name is its Deployment's name plus the template hash.
+    /// Returns the Deployment of a pod whose `owner` is a ReplicaSet. A ReplicaSet's name is its
+    /// Deployment's name plus the template hash.
     pub fn deployment(&self, owner: &Key) -> Option<Key> {
         let hash = text(at(self.node, &["metadata", "labels", REVISION_LABEL])?).ok()?;
         let name = owner.name.strip_suffix(&hash)?.strip_suffix('-')?;
@@ -115,7 +117,8 @@ fn locate(path: &[String], error: ReadError) -> ReadError {
     path.iter().rev().fold(error, |error, step| error.within(step))
 }
 
-/// Adds the object `node`, or all objects that it contains, to `found`. `kind` is the default for list items without a kind.
+/// Adds the object `node`, or all objects that it contains, to `found`. `kind` is the default for
+/// list items without a kind.
 fn add<'n, 'a>(
     node: &'n Node<'a>,
     kind: Option<&str>,

@@ -1,4 +1,5 @@
-//! Scheduling constraints in the scheduler's own types: selectors, affinities, tolerations, topology spread.
+//! Scheduling constraints in the scheduler's own types: selectors, affinities, tolerations,
+//! topology spread.
 
 use super::read_list;
 use super::value::{list_at, text_at, to_read_error};
@@ -44,7 +45,8 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
     selector_without(node, &|_| false)
 }
 
-/// Parses the `labelSelector` of `term`, without the expressions that the API server merged in from `matchLabelKeys`. The keys express the same condition, and also apply to the next revision.
+/// Parses the `labelSelector` of `term`, without the expressions that the API server merged in from
+/// `matchLabelKeys`. The keys express the same condition, and also apply to the next revision.
 fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
     let is_merged = |expression: &Node| {
         list_at(term, &["matchLabelKeys"])

@@ -14,7 +14,8 @@ use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
 
-/// A service converted from a workload, with the admission results that decide which of its pods are created.
+/// A service converted from a workload, with the admission results that decide which of its pods
+/// are created.
 pub struct ConvertedService {
     pub service: ServiceSpec,
     pub spec: PodSpec,
@@ -66,7 +67,8 @@ const KEYS: &[&str] = &[
     "volumes",
 ];
 
-/// Container keys that are not reported as unused, because they are read or do not affect scheduling.
+/// Container keys that are not reported as unused, because they are read or do not affect
+/// scheduling.
 const CONTAINER_KEYS: &[&str] = &[
     "args",
     "command",
@@ -93,7 +95,8 @@ const CONTAINER_KEYS: &[&str] = &[
     "workingDir",
 ];
 
-/// The lists in a pod spec that are checked for unused keys, as (list key, item description, accepted item keys).
+/// The lists in a pod spec that are checked for unused keys, as (list key, item description,
+/// accepted item keys).
 const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
     ("containers", "a container", CONTAINER_KEYS),
     ("initContainers", "a container", CONTAINER_KEYS),
@@ -150,7 +153,8 @@ pub fn from_spec(
     Ok(ConvertedService { service, spec, next_pod, existing_pods: Vec::new(), is_held: false })
 }
 
-/// Returns whether a pending Pod waits for something that is not simulated: a scheduling gate, or a volume mentioned in the scheduler's message.
+/// Returns whether a pending Pod waits for something that is not simulated: a scheduling gate, or a
+/// volume mentioned in the scheduler's message.
 pub fn is_held(pod: &Node) -> bool {
     let message = condition(pod, "PodScheduled")
         .filter(|scheduled| !is_condition_true(scheduled))
@@ -166,7 +170,8 @@ pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
     service.preempts = !pod.template.never_preempts;
 }
 
-/// Converts millicores to CPUs and bytes to mebibytes. Other resources, such as GPUs or bytes of huge pages, keep their counts.
+/// Converts millicores to CPUs and bytes to mebibytes. Other resources, such as GPUs or bytes of
+/// huge pages, keep their counts.
 pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Amounts {
     let mut amounts = Amounts::default();
     for (name, amount) in quantities {
@@ -180,7 +185,8 @@ pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Am
     amounts
 }
 
-/// Builds a service from the pod settings that only a simulation needs: image, probes and restart policy.
+/// Builds a service from the pod settings that only a simulation needs: image, probes and restart
+/// policy.
 fn service(
     name: String,
     node: &Node,

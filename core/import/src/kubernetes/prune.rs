@@ -1,4 +1,5 @@
-//! Prunes large cluster dumps. Fields that do not affect placement make up more than half of `kubectl` output, and most of the parsing time.
+//! Prunes large cluster dumps. Fields that do not affect placement make up more than half of
+//! `kubectl` output, and most of the parsing time.
 
 /// Keys whose values are not read.
 const UNREAD_KEYS: [&str; 14] = [
@@ -21,7 +22,9 @@ const UNREAD_KEYS: [&str; 14] = [
 /// The minimum size of a text that is pruned, in bytes.
 const PRUNE_BYTES_MIN: usize = 1_000_000;
 
-/// Blanks the lines below `UNREAD_KEYS` in block-style YAML, preserving line numbers. Returns `None` for a short text or JSON. Unusual input may yield invalid YAML, in which case the caller must parse the full text.
+/// Blanks the lines below `UNREAD_KEYS` in block-style YAML, preserving line numbers. Returns
+/// `None` for a short text or JSON. Unusual input may yield invalid YAML, in which case the caller
+/// must parse the full text.
 pub fn prune(text: &str) -> Option<String> {
     if text.len() < PRUNE_BYTES_MIN || text.starts_with('{') {
         return None;

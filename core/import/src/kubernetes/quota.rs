@@ -11,7 +11,8 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::yaml::{Node, ReadError};
 
-/// The resources that every container must specify if a quota limits them, unless the pod has pod-level resources.
+/// The resources that every container must specify if a quota limits them, unless the pod has
+/// pod-level resources.
 const REQUIRED: [&str; 4] = ["requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
 
 /// The amounts that one pod counts against quotas.
@@ -20,7 +21,8 @@ pub struct QuotaCharge {
     namespace: String,
     /// The amounts by quota resource name, such as `pods` or `requests.cpu`.
     pub amounts: Quantities,
-    /// The resources in [`REQUIRED`] that some container omits, each with the name of the first such container.
+    /// The resources in [`REQUIRED`] that some container omits, each with the name of the first
+    /// such container.
     unstated: Vec<(&'static str, String)>,
     /// The quota scopes that the pod belongs to, each mapped to the pod's priority class.
     scopes: Labels,
@@ -40,7 +42,8 @@ pub struct Quota {
 }
 
 impl QuotaCharge {
-    /// Computes the charge of a pod. `total` is the total of `amounts`, without the overhead of `pod`.
+    /// Computes the charge of a pod. `total` is the total of `amounts`, without the overhead of
+    /// `pod`.
     pub(super) fn new(
         spec: &PodSpec,
         pod: &PodTemplate,
@@ -114,7 +117,8 @@ impl QuotaCharge {
 }
 
 impl Quota {
-    /// Returns the amount that `pod` counts against this quota, or `None` if a container omits a required resource.
+    /// Returns the amount that `pod` counts against this quota, or `None` if a container omits a
+    /// required resource.
     pub fn requested_by(&self, pod: &QuotaCharge) -> Option<i64> {
         self.container_lacking_resource(pod).is_none().then(|| self.usage_of(pod))
     }
@@ -123,7 +127,8 @@ impl Quota {
         pod.amounts.get(&self.resource).copied().unwrap_or(0)
     }
 
-    /// Returns the name of the first container that omits this quota's resource although it is required.
+    /// Returns the name of the first container that omits this quota's resource although it is
+    /// required.
     pub fn container_lacking_resource<'a>(&self, pod: &'a QuotaCharge) -> Option<&'a str> {
         pod.unstated
             .iter()
@@ -161,7 +166,9 @@ pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
     }
 }
 
-/// Sets each quota's usage to the charge of the `existing` pods (each with its count), or to the usage in its status if that is larger. A status also counts pods that are not in the files, but a manifest has no status.
+/// Sets each quota's usage to the charge of the `existing` pods (each with its count), or to the
+/// usage in its status if that is larger. A status also counts pods that are not in the files, but
+/// a manifest has no status.
 pub fn charge_existing<'a>(
     quotas: &mut [Quota],
     existing: impl Iterator<Item = (&'a QuotaCharge, i64)>,
@@ -175,7 +182,8 @@ pub fn charge_existing<'a>(
         .for_each(|(quota, reported)| quota.used = quota.used.max(reported));
 }
 
-/// Returns whether the quota has an empty `scopeSelector`. Share links from Switchyard's second release omit the selector's content.
+/// Returns whether the quota has an empty `scopeSelector`. Share links from Switchyard's second
+/// release omit the selector's content.
 pub fn has_unknown_scopes(quota: &Node) -> bool {
     at(quota, &["spec", "scopeSelector"])
         .is_some_and(|selector| list_at(selector, &["matchExpressions"]).is_empty())

@@ -13,7 +13,8 @@ use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
 
-/// The paths of an autoscaler's `behavior` in `autoscaling/v2`, in `autoscaling/v1` and in a ScaledObject.
+/// The paths of an autoscaler's `behavior` in `autoscaling/v2`, in `autoscaling/v1` and in a
+/// ScaledObject.
 const BEHAVIORS: [&[&str]; 3] = [
     &["spec", "behavior"],
     &["metadata", "annotations", "autoscaling.alpha.kubernetes.io/behavior"],
@@ -28,7 +29,8 @@ pub struct Rules {
     scalers: Vec<Scaler>,
 }
 
-/// A PodDisruptionBudget for the pods in `namespace` that match `labels`. It selects no pods if `labels` is `None`.
+/// A PodDisruptionBudget for the pods in `namespace` that match `labels`. It selects no pods if
+/// `labels` is `None`.
 struct DisruptionBudget {
     pub name: String,
     pub namespace: String,
@@ -44,12 +46,14 @@ struct Scaler {
     pub target: (String, String),
     pub min_replicas: u16,
     pub max_replicas: u16,
-    /// Whether `behavior` is set. If not, Kubernetes uses an older scaling rule than a scenario's `autoscale`.
+    /// Whether `behavior` is set. If not, Kubernetes uses an older scaling rule than a scenario's
+    /// `autoscale`.
     pub has_behavior: bool,
 }
 
 impl Rules {
-    /// Records `object` if it is a budget, quota, autoscaler or admission object. Returns whether it was one.
+    /// Records `object` if it is a budget, quota, autoscaler or admission object. Returns whether
+    /// it was one.
     pub fn try_add(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
@@ -131,7 +135,9 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Co
     }
 }
 
-/// Returns the note for an autoscaler without `behavior`. A scenario cannot express the Kubernetes rule: no policies give max(2n, 4) for every n, and a scenario's scale-up window takes the lowest recommendation, not the highest.
+/// Returns the note for an autoscaler without `behavior`. A scenario cannot express the Kubernetes
+/// rule: no policies give max(2n, 4) for every n, and a scenario's scale-up window takes the lowest
+/// recommendation, not the highest.
 fn no_behavior_note(name: &str) -> String {
     format!(
         "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) replicas per sync, towards the \
@@ -170,7 +176,8 @@ fn apply_budgets(
     }
 }
 
-/// Parses the `spec` of a PodDisruptionBudget into its selector and budget. A missing selector selects no pods.
+/// Parses the `spec` of a PodDisruptionBudget into its selector and budget. A missing selector
+/// selects no pods.
 fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), ReadError> {
     let min_available = read(spec, "minAvailable", portion)?;
     let max_unavailable = read(spec, "maxUnavailable", portion)?;
@@ -180,7 +187,8 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
             "minAvailable and maxUnavailable: expected one of them",
         ));
     }
-    // If neither field is set, the disruption controller expects no pods, and so allows no evictions.
+    // If neither field is set, the disruption controller expects no pods, and so allows no
+    // evictions.
     let max_unavailable =
         max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
     let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
@@ -217,7 +225,8 @@ fn scaler(
     })
 }
 
-/// Parses `maxSurge` like [`portion`], but caps values above 100%, since an update never creates more new pods than the desired count.
+/// Parses `maxSurge` like [`portion`], but caps values above 100%, since an update never creates
+/// more new pods than the desired count.
 pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
     let Value::Text(value) = &node.value else { return portion(node) };
     match value.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {

@@ -1,5 +1,5 @@
-//! Unrendered sources of manifests: Helm templates and charts, kustomizations, other templates. Each is refused with the
-//! command that renders it.
+//! Unrendered sources of manifests: Helm templates and charts, kustomizations, other templates.
+//! Each is refused with the command that renders it.
 
 use super::object::Object;
 use switchyard_base::yaml::{Mark, Node, ReadError};
@@ -38,7 +38,8 @@ const KUSTOMIZE_KEYS: [&str; 9] = [
     "components",
 ];
 
-/// Returns whether `text` starts with `apiVersion`, which identifies a manifest without further parsing.
+/// Returns whether `text` starts with `apiVersion`, which identifies a manifest without further
+/// parsing.
 pub fn starts_as_manifest(text: &str) -> bool {
     let is_content = |line: &&str| !line.trim().is_empty() && !line.starts_with(['#', '-', '%']);
     match text.trim_start().strip_prefix('{') {
@@ -47,7 +48,8 @@ pub fn starts_as_manifest(text: &str) -> bool {
     }
 }
 
-/// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario. `keys` are the top-level keys of its first document.
+/// Returns whether `text` looks like a manifest, kustomization or Helm file rather than a scenario.
+/// `keys` are the top-level keys of its first document.
 pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
     let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     let mentions =
@@ -62,7 +64,8 @@ pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
             || find_template_action(text).is_some_and(|(_, is_helm)| is_helm))
 }
 
-/// Returns an explanatory error if a map without `kind` is a Helm chart, Helm values or a kustomization.
+/// Returns an explanatory error if a map without `kind` is a Helm chart, Helm values or a
+/// kustomization.
 pub fn explain_map(node: &Node) -> Option<ReadError> {
     let has = |key: &str| node.get(key).is_some();
     let hint = if has("apiVersion") && has("name") && has("version") {
@@ -91,7 +94,9 @@ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
     }
 }
 
-/// Replaces `error` with a more helpful one if its line has an unrendered placeholder. Other lines are not checked, because a valid manifest may contain templates for other programs, such as alerts.
+/// Replaces `error` with a more helpful one if its line has an unrendered placeholder. Other lines
+/// are not checked, because a valid manifest may contain templates for other programs, such as
+/// alerts.
 pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
     let line = (error.line as usize)
         .checked_sub(1)
@@ -110,7 +115,8 @@ fn error_at(Mark { line, column }: Mark, message: &str) -> ScenarioError {
     ScenarioError { line, column, ..ScenarioError::without_position(message) }
 }
 
-/// Rejects a service whose name or image has an unrendered placeholder. Such a template can still be valid YAML.
+/// Rejects a service whose name or image has an unrendered placeholder. Such a template can still
+/// be valid YAML.
 pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError> {
     match find_template_action(&service.name).or_else(|| find_template_action(&service.image.name))
     {
@@ -121,7 +127,8 @@ pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError
     }
 }
 
-/// Returns the position of the first template action (`{{`) outside comments, and whether it is Helm's. Helm actions take precedence.
+/// Returns the position of the first template action (`{{`) outside comments, and whether it is
+/// Helm's. Helm actions take precedence.
 fn find_template_action(text: &str) -> Option<(Mark, bool)> {
     let mut other = None;
     for (number, line) in

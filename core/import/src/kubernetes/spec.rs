@@ -11,14 +11,17 @@ use switchyard_algorithms::kube::{
 };
 use switchyard_base::yaml::{Node, ReadError};
 
-/// The prefix of the pseudo-resources that model host ports. No real resource has a space in its name.
+/// The prefix of the pseudo-resources that model host ports. No real resource has a space in its
+/// name.
 pub const PORT_PREFIX: &str = "port ";
-/// The capacity of a host port pseudo-resource. A pod that binds all addresses takes all of it. A pod that binds one address takes 1 unit, plus all of that address's own resource.
+/// The capacity of a host port pseudo-resource. A pod that binds all addresses takes all of it. A
+/// pod that binds one address takes 1 unit, plus all of that address's own resource.
 pub const HOST_PORT_CAPACITY: i64 = 1 << 20;
 pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
 pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
-/// A handler for errors in optional fields. It returns the error to fail, or `Ok` to skip the field.
+/// A handler for errors in optional fields. It returns the error to fail, or `Ok` to skip the
+/// field.
 pub type OnError<'a> = &'a mut dyn FnMut(ReadError) -> Result<(), ReadError>;
 
 /// A Pod, or the template of a workload.
@@ -77,7 +80,8 @@ impl PodSpec {
         !self.was_admitted && self.node_name.is_none()
     }
 
-    /// Returns whether this pod has everything that `template` specifies. Admission and webhooks may have added more.
+    /// Returns whether this pod has everything that `template` specifies. Admission and webhooks
+    /// may have added more.
     pub fn covers(&self, template: &Self) -> bool {
         let actual = &self.template;
         let expected = &template.template;
@@ -119,7 +123,8 @@ pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
     terms.iter_mut().for_each(|term| term.fields = node_name_term(name).fields);
 }
 
-/// Binds `pod` directly to the node `name`, bypassing the scheduler. Only the kubelet's checks remain: capacity, ports, labels and `NoExecute` taints.
+/// Binds `pod` directly to the node `name`, bypassing the scheduler. Only the kubelet's checks
+/// remain: capacity, ports, labels and `NoExecute` taints.
 pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
     require_node(pod, name);
     let operator = TolerationOperator::Exists;
@@ -160,7 +165,8 @@ fn host_ports(spec: &Node) -> Quantities {
     taken
 }
 
-/// Returns how long the pod tolerates an unreachable node, from the first matching toleration. Admission adds a default of 300 s if none matches.
+/// Returns how long the pod tolerates an unreachable node, from the first matching toleration.
+/// Admission adds a default of 300 s if none matches.
 fn unreachable_seconds(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
     let taint =
         Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };

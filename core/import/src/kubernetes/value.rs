@@ -12,7 +12,8 @@ pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
     path.iter().try_fold(node, |node, key| field(node, key))
 }
 
-/// Returns the string at `path`. Booleans count as strings, because YAML parses an unquoted `true` as a boolean.
+/// Returns the string at `path`. Booleans count as strings, because YAML parses an unquoted `true`
+/// as a boolean.
 pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
     match &at(node, path)?.value {
         Value::Text(text) => Some(text),
@@ -51,7 +52,8 @@ pub fn is_condition_true(condition: &Node) -> bool {
     matches!(text_at(condition, &["status"]), Some("True" | "true"))
 }
 
-/// Parses the resource amounts under `key` into millicores, bytes or counts, rounded up as Kubernetes does.
+/// Parses the resource amounts under `key` into millicores, bytes or counts, rounded up as
+/// Kubernetes does.
 pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
     let read_entry = |pair: &Pair| {
         let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
@@ -69,7 +71,8 @@ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
         .unwrap_or_default())
 }
 
-/// Parses a number of seconds, which has 64 bits in Kubernetes, and clamps it to the range of `u32`.
+/// Parses a number of seconds, which has 64 bits in Kubernetes, and clamps it to the range of
+/// `u32`.
 pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),

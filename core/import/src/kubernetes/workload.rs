@@ -1,4 +1,5 @@
-//! Long-running workloads: their replicas, update strategy and pod template. The `job` module handles workloads that run to completion.
+//! Long-running workloads: their replicas, update strategy and pod template. The `job` module
+//! handles workloads that run to completion.
 
 use super::object::Object;
 use super::pod::{ConvertedService, is_held, pod};
@@ -129,7 +130,8 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     }
 }
 
-/// Parses the update strategy of a StatefulSet or DaemonSet. Their pods have a fixed identity or node, so the default has no surge.
+/// Parses the update strategy of a StatefulSet or DaemonSet. Their pods have a fixed identity or
+/// node, so the default has no surge.
 fn in_place_strategy(
     spec: &Node,
     workload_kind: &str,

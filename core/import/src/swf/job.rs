@@ -123,7 +123,8 @@ impl Job {
         })
     }
 
-    /// Returns whether this line is a partial execution of a swapped-out job: one that continues (status 2) or the last (3 or 4).
+    /// Returns whether this line is a partial execution of a swapped-out job: one that continues
+    /// (status 2) or the last (3 or 4).
     pub fn is_part(&self) -> bool {
         (2..=4).contains(&self.status)
     }

@@ -1,6 +1,7 @@
 //! Tables with a column for each burst, such as `CPU Burst, I/O Burst, CPU Burst`.
 //!
-//! At least 3 adjacent columns must alternate, because a heading such as `I/O` is ambiguous on its own.
+//! At least 3 adjacent columns must alternate, because a heading such as `I/O` is ambiguous on its
+//! own.
 
 use super::columns::{Heading, column_by_name};
 use super::devices::is_device;
@@ -29,7 +30,8 @@ pub(super) struct BurstColumn {
     pub index: usize,
     /// The column's unit in seconds, from its heading or from a row of units.
     pub unit: Option<f64>,
-    /// The I/O device. It is `None` for a CPU burst, and empty for I/O that does not queue for a device.
+    /// The I/O device. It is `None` for a CPU burst, and empty for I/O that does not queue for a
+    /// device.
     pub device: Option<String>,
     /// The heading without its digits and brackets.
     word: String,
@@ -41,7 +43,8 @@ impl BurstColumn {
     }
 }
 
-/// Returns the columns of bursts in a header, from left to right. There are none unless they alternate.
+/// Returns the columns of bursts in a header, from left to right. There are none unless they
+/// alternate.
 pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
     let mut columns = Vec::new();
     let mut cpu_labels = Vec::new();
@@ -86,7 +89,8 @@ pub(super) fn has_alike_cpu_headings(columns: &[BurstColumn]) -> bool {
     words.next().is_none_or(|first| words.all(|word| word == first))
 }
 
-/// Returns the index in `columns` of the first or last one, if it is the sum of the others in all `rows` of numbers.
+/// Returns the index in `columns` of the first or last one, if it is the sum of the others in all
+/// `rows` of numbers.
 pub(super) fn find_total(
     columns: &[BurstColumn],
     rows: &[StringRecord],
@@ -111,7 +115,8 @@ pub(super) fn find_total(
     })
 }
 
-/// Splits the text in a heading's brackets, such as `disk; ms` or `disk in ms`, into a label and a unit in seconds.
+/// Splits the text in a heading's brackets, such as `disk; ms` or `disk in ms`, into a label and a
+/// unit in seconds.
 fn split_brackets(text: &str) -> (String, Option<f64>) {
     let mut labels = Vec::new();
     let mut unit = None;

@@ -1,4 +1,5 @@
-//! Parses clock times and dates from logs and spreadsheets: `8:00`, `4-01:02:03`, `2026-03-01T10:00:00+01:00`, `31.01.2026 9:30`, `1/31/2026 9:30 PM`, `31 Jan 2026`.
+//! Parses clock times and dates from logs and spreadsheets: `8:00`, `4-01:02:03`,
+//! `2026-03-01T10:00:00+01:00`, `31.01.2026 9:30`, `1/31/2026 9:30 PM`, `31 Jan 2026`.
 //!
 //! A date without a time zone is read as UTC, so daylight saving changes are ignored.
 
@@ -19,7 +20,9 @@ pub(super) enum DateOrder {
     Unclear,
 }
 
-/// Parses a clock time such as `1:02:03`, Slurm's `4-01:02:03` or `8:00 PM` into seconds. In a two-part time, the first number has the unit `leading_unit` (an hour or a minute, in seconds), unless a day count, AM/PM or a fraction determines the unit.
+/// Parses a clock time such as `1:02:03`, Slurm's `4-01:02:03` or `8:00 PM` into seconds. In a
+/// two-part time, the first number has the unit `leading_unit` (an hour or a minute, in seconds),
+/// unless a day count, AM/PM or a fraction determines the unit.
 pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     if !cell.contains(':') {
         return None;
@@ -53,7 +56,8 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     }
 }
 
-/// Returns whether `cell` is a two-part time that could be either hours and minutes or minutes and seconds.
+/// Returns whether `cell` is a two-part time that could be either hours and minutes or minutes and
+/// seconds.
 pub(super) fn is_two_part_clock(cell: &str) -> bool {
     parse_clock(cell, HOUR) != parse_clock(cell, 60.0)
 }
@@ -122,7 +126,8 @@ impl Date {
         self.is_ambiguous.then_some(self.numbers)
     }
 
-    /// Returns the Unix time in seconds, or `None` if the date is invalid in `order`, or if the order is needed but unclear.
+    /// Returns the Unix time in seconds, or `None` if the date is invalid in `order`, or if the
+    /// order is needed but unclear.
     pub fn unix_seconds(&self, order: DateOrder) -> Option<f64> {
         let [month, day] = match (self.is_ambiguous, order) {
             (true, DateOrder::Unclear) => return None,
@@ -144,7 +149,8 @@ impl Date {
     }
 }
 
-/// Parses a time such as `10:00:00`, optionally followed by `Z`, `UTC`, `+01:00`, `+0100` or `+01`, into seconds since midnight UTC.
+/// Parses a time such as `10:00:00`, optionally followed by `Z`, `UTC`, `+01:00`, `+0100` or `+01`,
+/// into seconds since midnight UTC.
 fn time_of_day(text: &str) -> Option<f64> {
     let text =
         text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();

@@ -28,7 +28,8 @@ pub struct ColumnChooser {
 }
 
 impl ColumnChooser {
-    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every column is recognised or holds results.
+    /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every
+    /// column is recognised or holds results.
     pub fn from_text(text: &str) -> Option<Self> {
         let head = sheet::head(text);
         let map = ColumnMap::default();
@@ -46,13 +47,15 @@ impl ColumnChooser {
             ..Self::new(&header, &first_row, &Columns::from_header(&header, &map))
         };
         if chooser.heading_of("arrival").is_none() {
-            // Map the arrival to no heading explicitly, so that a heading that resembles "arrival" causes no error.
+            // Map the arrival to no heading explicitly, so that a heading that resembles "arrival"
+            // causes no error.
             chooser.pick("arrival", None);
         }
         Some(chooser)
     }
 
-    /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a table or needs no chooser.
+    /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a
+    /// table or needs no chooser.
     pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
         let incoming =
             Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
@@ -101,7 +104,8 @@ impl ColumnChooser {
         self.picks.get(column).copied()
     }
 
-    /// Assigns the heading at `index` to `column` and to no other. `None` declares that the table has no such column.
+    /// Assigns the heading at `index` to `column` and to no other. `None` declares that the table
+    /// has no such column.
     pub fn pick(&mut self, column: &'static str, index: Option<usize>) {
         let index = index.filter(|index| *index < self.headings.len());
         let conflicts =

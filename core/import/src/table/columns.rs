@@ -1,4 +1,5 @@
-//! Matches headings to the known columns in `names.rs`. Matching ignores case, spaces, underscores and hyphens, and allows a unit in brackets or after the name.
+//! Matches headings to the known columns in `names.rs`. Matching ignores case, spaces, underscores
+//! and hyphens, and allows a unit in brackets or after the name.
 
 use super::bursts::{self, BurstColumn};
 use super::map::ColumnMap;
@@ -38,7 +39,8 @@ impl Heading {
         Self { word, unit: unit.unwrap_or(&bracket).trim().to_owned() }
     }
 
-    /// Returns the matching column's index in [`KNOWN_COLUMNS`], the rank of the match (lower is more certain), and the heading's unit in seconds or megabytes.
+    /// Returns the matching column's index in [`KNOWN_COLUMNS`], the rank of the match (lower is
+    /// more certain), and the heading's unit in seconds or megabytes.
     fn known_column(&self) -> Option<(usize, usize, Option<f64>)> {
         if let Some((column, rank)) = column_by_name(&self.word) {
             return Some((column, rank, unit_of(column, &self.unit)));
@@ -66,7 +68,8 @@ const AFFIX_PENALTY: usize = 100;
 /// The index of the `id` column in `KNOWN_COLUMNS`.
 const ID_COLUMN: usize = 3;
 
-/// Returns the index in [`KNOWN_COLUMNS`] of the column named `word`, and the rank of the match. Lower ranks are more certain, and names with an affix rank last.
+/// Returns the index in [`KNOWN_COLUMNS`] of the column named `word`, and the rank of the match.
+/// Lower ranks are more certain, and names with an affix rank last.
 pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
     let find = |word: &str| {
         let rank = |names: &[&str]| names.iter().position(|name| *name == word);
@@ -133,7 +136,8 @@ fn unit_of(column: usize, word: &str) -> Option<f64> {
 /// The position of each known column in a table's rows.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
-    /// The cell index and unit (in seconds or megabytes) of each column, indexed like [`KNOWN_COLUMNS`].
+    /// The cell index and unit (in seconds or megabytes) of each column, indexed like
+    /// [`KNOWN_COLUMNS`].
     positions: [Option<(usize, f64)>; KNOWN_COLUMNS.len()],
     /// The burst columns, if the table has one column per burst.
     pub bursts: Vec<BurstColumn>,
@@ -143,7 +147,8 @@ pub(super) struct Columns {
     pub is_transposed: bool,
     /// Whether the row lacks a heading that the user has mapped.
     pub is_incomplete: bool,
-    /// Whether the user has mapped each column or declared it absent, indexed like [`KNOWN_COLUMNS`].
+    /// Whether the user has mapped each column or declared it absent, indexed like
+    /// [`KNOWN_COLUMNS`].
     is_mapped: [bool; KNOWN_COLUMNS.len()],
     /// The cell indices of the columns that have an explicit unit.
     with_unit: Vec<usize>,
@@ -203,7 +208,8 @@ impl Columns {
         {
             columns.set_position("deadline", Some((index, 1.0)));
         }
-        // `symbols[0]` is the length and `symbols[1]` the period. Single letters count only in a periodic task set.
+        // `symbols[0]` is the length and `symbols[1]` the period. Single letters count only in a
+        // periodic task set.
         if !columns.has("length")
             && symbols[0].is_some()
             && (symbols[1].is_some() || columns.has("period"))
@@ -232,7 +238,8 @@ impl Columns {
         columns
     }
 
-    /// Returns the unit of a column that the user calls `requested` and the file calls `heading`. The user's unit wins.
+    /// Returns the unit of a column that the user calls `requested` and the file calls `heading`.
+    /// The user's unit wins.
     fn mapped_unit(&mut self, column: usize, requested: &str, heading: &str) -> Option<f64> {
         let file_unit = unit_in(heading, column);
         let word = Heading::parse(requested).unit;
@@ -262,7 +269,8 @@ impl Columns {
         }
     }
 
-    /// Decides from `rows` whether CPU columns with unlike headings are all bursts or include a total, and notes the result.
+    /// Decides from `rows` whether CPU columns with unlike headings are all bursts or include a
+    /// total, and notes the result.
     pub fn resolve_total(
         &mut self,
         header: &StringRecord,
@@ -314,7 +322,8 @@ impl Columns {
         }
     }
 
-    /// Applies a row of units such as `,s,ms`. Returns `false` if the row has no units, or has a number in a known column.
+    /// Applies a row of units such as `,s,ms`. Returns `false` if the row has no units, or has a
+    /// number in a known column.
     pub fn take_units(&mut self, row: &StringRecord) -> bool {
         let mut positions = self.positions;
         let mut with_unit = Vec::new();
@@ -394,7 +403,8 @@ impl Columns {
     }
 }
 
-/// Returns the index of a user-supplied `heading` in `header`. Tries an exact match, then ignores spelling, and finally the unit too.
+/// Returns the index of a user-supplied `heading` in `header`. Tries an exact match, then ignores
+/// spelling, and finally the unit too.
 pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
     let wanted = Heading::parse(heading);
     let loosely = |needs_same_unit: bool| {
@@ -416,7 +426,8 @@ pub(super) fn unused_note(cell: &str) -> String {
     format!("the column {:?} is not used{result}", short(cell))
 }
 
-/// Returns a `(did you mean ...?)` hint if an unknown heading looks like a misspelt name of `column`.
+/// Returns a `(did you mean ...?)` hint if an unknown heading looks like a misspelt name of
+/// `column`.
 pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String> {
     let (_, names) = KNOWN_COLUMNS.iter().find(|(name, _)| *name == column)?;
     // Short names are within one typo of almost anything.

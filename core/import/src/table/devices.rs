@@ -1,4 +1,5 @@
-//! Decides whether the label of an I/O burst names a device. Bursts on one device queue, and all others overlap.
+//! Decides whether the label of an I/O burst names a device. Bursts on one device queue, and all
+//! others overlap.
 
 use switchyard_base::clock::Duration;
 use switchyard_scenario::Bursts;
@@ -13,7 +14,8 @@ const GENERIC_WORDS: &[&str] = &[
 /// The endings that may follow the digits of a number.
 const NUMBER_ENDINGS: [&str; 5] = ["", "st", "nd", "rd", "th"];
 
-/// Parses a list such as `3 (disk 2) 2`, each number by `time`. A label that names no device, as in `(I/O 2)`, is dropped.
+/// Parses a list such as `3 (disk 2) 2`, each number by `time`. A label that names no device, as in
+/// `(I/O 2)`, is dropped.
 pub fn parse_burst_list(text: &str, time: impl Fn(&str) -> Option<Duration>) -> Option<Bursts> {
     let mut bursts = Bursts::parse(text, time)?;
     for burst in bursts.io.iter_mut().filter(|burst| !is_device(&burst.device)) {

@@ -18,7 +18,8 @@ const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 const JMETER_MARKS: [&str; 5] =
     ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
-/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that program's columns and units.
+/// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that
+/// program's columns and units.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
     let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
     let find = |name: &str| words.iter().position(|word| word == name);

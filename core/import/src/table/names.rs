@@ -1,6 +1,7 @@
 //! Column names as courses, simulators, papers and schedulers write them.
 
-/// The recognised columns, each with its headings (without word separators), from most to least certain.
+/// The recognised columns, each with its headings (without word separators), from most to least
+/// certain.
 pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     (
         "arrival",
@@ -260,7 +261,9 @@ pub(super) const KNOWN_COLUMNS: [(&str, &[&str]); 27] = [
     ),
 ];
 
-/// Further headings: abbreviations, and Chinese, Spanish, Portuguese, French and German names as normalised by [`fold_letter`]. They rank below all names in [`KNOWN_COLUMNS`], and are never suggested as spelling corrections.
+/// Further headings: abbreviations, and Chinese, Spanish, Portuguese, French and German names as
+/// normalised by [`fold_letter`]. They rank below all names in [`KNOWN_COLUMNS`], and are never
+/// suggested as spelling corrections.
 #[rustfmt::skip]
 pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
     ("arrival", &[
@@ -288,7 +291,8 @@ pub(super) const FOREIGN_NAMES: [(&str, &[&str]); 11] = [
     ("end", &["完成", "结束", "fin", "finalizacion", "fim", "termino", "ende", "endzeit"]),
 ];
 
-/// Removes the accent from a lower-case letter, or simplifies a traditional Chinese character that occurs in headings.
+/// Removes the accent from a lower-case letter, or simplifies a traditional Chinese character that
+/// occurs in headings.
 pub(super) fn fold_letter(ch: char) -> char {
     const FOLD_FROM: &str = "áàâãäçéèêíîñóôõöúûü達時間執運務優權級進業稱號緒隊處計發長開結週編數順";
     const FOLD_TO: &str = "aaaaaceeeiinoooouuu达时间执运务优权级进业称号绪队处计发长开结周编数顺";
@@ -349,7 +353,8 @@ pub(super) const SYMBOLS: [(&str, &[&str]); 4] = [
     ("phase", &["o", "φ"]),
 ];
 
-/// Headings of results that the simulation computes itself. They appear in tables of solved exercises.
+/// Headings of results that the simulation computes itself. They appear in tables of solved
+/// exercises.
 pub(super) const RESULTS: [&str; 50] = [
     "waiting",
     "waitingtime",

@@ -33,10 +33,12 @@ const REMARKS: [&str; 6] = [
 
 /// The number of rows sampled for the notes on units.
 const UNIT_SAMPLE: usize = 1_000;
-/// The maximum number of unused columns that get a note each. If there are more, one note lists this many.
+/// The maximum number of unused columns that get a note each. If there are more, one note lists
+/// this many.
 const UNUSED_MAX: usize = 5;
 
-/// The notes collected while reading a table. Only the first few skipped rows are listed individually.
+/// The notes collected while reading a table. Only the first few skipped rows are listed
+/// individually.
 #[derive(Default)]
 pub(super) struct Notes {
     messages: Vec<String>,
@@ -194,7 +196,8 @@ impl Notes {
         }
         self.note_times(sheet, epoch);
         self.messages.extend(self.units.sentences(sheet));
-        // Textbooks use both relative and absolute deadlines. Warn only if every task could meet its deadline as an absolute time.
+        // Textbooks use both relative and absolute deadlines. Warn only if every task could meet
+        // its deadline as an absolute time.
         let is_after_end = |task: &TaskSpec| {
             task.deadline.is_some_and(|deadline| deadline.0 >= task.arrival.0 + task.work.0)
         };
@@ -236,7 +239,8 @@ impl Notes {
             Epoch::Overnight => self
                 .add("arrivals are times of day and pass midnight: they count from the first one"),
         }
-        // A length without a unit is often in minutes if arrivals are clock times, or shares their unit if that is milliseconds or days.
+        // A length without a unit is often in minutes if arrivals are clock times, or shares their
+        // unit if that is milliseconds or days.
         let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
         if let Some((index, 1.0)) =
             sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)

@@ -1,6 +1,9 @@
-//! Numbers as people and spreadsheets write them: `2.5`, `2,5`, `1,234.5`, `1.234,5`, `1 234`, and times with units.
+//! Numbers as people and spreadsheets write them: `2.5`, `2,5`, `1,234.5`, `1.234,5`, `1 234`, and
+//! times with units.
 //!
-//! A single comma or point before three digits is ambiguous. Its meaning is inferred from the table's other numbers and its column separator. If neither decides it, the cell is rejected rather than guessed.
+//! A single comma or point before three digits is ambiguous. Its meaning is inferred from the
+//! table's other numbers and its column separator. If neither decides it, the cell is rejected
+//! rather than guessed.
 
 use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use std::borrow::Cow;
@@ -49,7 +52,8 @@ impl NumberFormat {
         }
     }
 
-    /// Returns the final format after all cells were examined. If one character is the decimal separator, the other separates thousands.
+    /// Returns the final format after all cells were examined. If one character is the decimal
+    /// separator, the other separates thousands.
     pub fn settled(self) -> Self {
         match (self.comma, self.point) {
             (SeparatorRole::Fraction, SeparatorRole::Unclear) => {
@@ -111,7 +115,8 @@ impl NumberFormat {
         number.flatten().ok_or(NumberError::NoNumber)
     }
 
-    /// Parses a number with an optional unit, and multiplies it by the unit's size as given by `unit`, or else by `default_unit`.
+    /// Parses a number with an optional unit, and multiplies it by the unit's size as given by
+    /// `unit`, or else by `default_unit`.
     pub fn parse_amount(
         &self,
         cell: &str,
@@ -143,7 +148,8 @@ impl NumberFormat {
         Ok((self.parse_number(cell[..end].trim_end())?, unit_size))
     }
 
-    /// Parses a number of processors or nodes. Slurm's `1K` is 1024, Kubernetes' `500m` is 0.5, and a range such as `2-4` yields its minimum.
+    /// Parses a number of processors or nodes. Slurm's `1K` is 1024, Kubernetes' `500m` is 0.5, and
+    /// a range such as `2-4` yields its minimum.
     pub fn parse_count(&self, cell: &str) -> Result<f64, NumberError> {
         let unit = |word: &str| match word.trim_end_matches('s') {
             "k" => Some(1_024.0),
@@ -156,7 +162,9 @@ impl NumberFormat {
         self.parse_amount(range.map_or(cell, |(min, _)| min), 1.0, unit)
     }
 
-    /// Parses a duration, a clock time, or a date (as the time since 1970). `default_unit` is the unit of a bare number, and `leading_unit` that of the first number in a time such as `1:30`, both in seconds.
+    /// Parses a duration, a clock time, or a date (as the time since 1970). `default_unit` is the
+    /// unit of a bare number, and `leading_unit` that of the first number in a time such as `1:30`,
+    /// both in seconds.
     pub fn parse_time(
         &self,
         cell: &str,
@@ -246,7 +254,8 @@ pub(super) enum NumberError {
     TooLong,
 }
 
-/// Returns the size in seconds of the unit with the lower-case name `word`. Accepts the standard time units and those common in courses.
+/// Returns the size in seconds of the unit with the lower-case name `word`. Accepts the standard
+/// time units and those common in courses.
 pub(super) fn time_unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
         "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos"

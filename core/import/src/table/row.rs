@@ -53,14 +53,16 @@ impl<'r> Row<'r> {
         self.record.get(self.columns.position_of(column)?.0).filter(|cell| !is_empty(cell))
     }
 
-    /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown value.
+    /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown
+    /// value.
     fn numeric_cell(&self, column: &str) -> Option<&'r str> {
         let is_unknown =
             |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
         self.text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
     }
 
-    /// Returns the cell in `column` with line breaks and tabs replaced by spaces, since spreadsheet cells can span lines.
+    /// Returns the cell in `column` with line breaks and tabs replaced by spaces, since spreadsheet
+    /// cells can span lines.
     fn single_line(&self, column: &str) -> Option<String> {
         self.text(column).map(|name| name.replace("\r\n", " ").replace(['\n', '\t'], " "))
     }
@@ -79,7 +81,8 @@ impl<'r> Row<'r> {
         }
     }
 
-    /// Returns the reason why a logged job cannot be simulated, if any. Invalid cells are reported by [`Self::task`] instead.
+    /// Returns the reason why a logged job cannot be simulated, if any. Invalid cells are reported
+    /// by [`Self::task`] instead.
     pub fn skip_reason(&self) -> Option<Remark> {
         let length = self.length().ok()?;
         let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
@@ -161,7 +164,8 @@ let as_decimal = cell.replace(',', ".");
         )
     }
 
-    /// Parses the time in `column`, using the column's unit for bare numbers. `leading_unit` is the default unit, in seconds, of the first number in a time such as `1:30`.
+    /// Parses the time in `column`, using the column's unit for bare numbers. `leading_unit` is the
+    /// default unit, in seconds, of the first number in a time such as `1:30`.
     fn parse_duration(
         &self,
         column: &str,
@@ -180,7 +184,9 @@ let as_decimal = cell.replace(',', ".");
             .map_err(|cause| self.number_error(column, cell, cause, EXPECTED_TIME))
     }
 
-    /// Returns whether a length such as `1:30` means hours and minutes, which it does if the arrival is a clock time. Otherwise it means minutes and seconds, as it always does in Slurm, which omits the hours of short times.
+    /// Returns whether a length such as `1:30` means hours and minutes, which it does if the
+    /// arrival is a clock time. Otherwise it means minutes and seconds, as it always does in Slurm,
+    /// which omits the hours of short times.
     pub fn counts_hours(&self) -> bool {
         self.survey.slurm.is_none() && self.text("arrival").is_some_and(|cell| cell.contains(':'))
     }
@@ -315,7 +321,8 @@ let as_decimal = cell.replace(',', ".");
         }
     }
 
-    /// Returns the task's total memory in megabytes. Slurm writes `4Gn` for an amount per node and `4000Mc` for one per processor.
+    /// Returns the task's total memory in megabytes. Slurm writes `4Gn` for an amount per node and
+    /// `4000Mc` for one per processor.
     fn memory(&self) -> Result<Option<f64>, ScenarioError> {
         let Some(cell) = self.resource("memory", "mem") else { return Ok(None) };
         let (amount, multiplier) = match (cell.strip_suffix('n'), cell.strip_suffix('c')) {
@@ -329,7 +336,8 @@ let as_decimal = cell.replace(',', ".");
             .number_format
             .parse_amount(amount, unit, number::size_unit)
             .map(|amount| amount * multiplier.unwrap_or(1.0));
-        // If a Slurm job exceeds the limit, the caller drops memory for all jobs instead of failing.
+        // If a Slurm job exceeds the limit, the caller drops memory for all jobs instead of
+        // failing.
         let max = if self.survey.slurm.is_some() { f64::MAX } else { AMOUNT_MAX };
         self.check_range(
             ("memory", cell),
@@ -346,7 +354,8 @@ let as_decimal = cell.replace(',', ".");
             .map(|priority| priority as u32))
     }
 
-    /// Parses the priority, which is a number or a word. A word such as `high` maps to a small number, which runs first.
+    /// Parses the priority, which is a number or a word. A word such as `high` maps to a small
+    /// number, which runs first.
     fn priority(&self) -> Result<Option<i32>, ScenarioError> {
         const WORDS: [&[&str]; 5] = [
             &["highest", "最高"],

@@ -1,6 +1,8 @@
 //! Detection of a table's separator and header row.
 //!
-//! The header is the first row that names an arrival and a length with some separator. Titles and comments may precede it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page of text (runs of spaces) or Slurm's `sacct`.
+//! The header is the first row that names an arrival and a length with some separator. Titles and
+//! comments may precede it. A table may come from a file, a spreadsheet's clipboard (tabs),
+//! Markdown (pipes), a page of text (runs of spaces) or Slurm's `sacct`.
 
 use super::blanks;
 use super::columns::{Columns, did_you_mean, find};
@@ -104,7 +106,8 @@ impl<'t> Sheet<'t> {
     /// Finds the table in `text`, transposing it if necessary.
     ///
     /// # Errors
-    /// Returns an error if a required column or the header is missing. The message names the column or suggests a header.
+    /// Returns an error if a required column or the header is missing. The message names the column
+    /// or suggests a header.
     pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, TableError> {
         if let Some(found) = header(head(text), map) {
             return Self::new(found.0.normalise(text), found);
@@ -145,7 +148,8 @@ impl<'t> Sheet<'t> {
     }
 }
 
-/// Splits any table into rows, each with its line number. Uses the separator for which `rank` scores the first rows highest. Returns `None` if the best score is 0.
+/// Splits any table into rows, each with its line number. Uses the separator for which `rank`
+/// scores the first rows highest. Returns `None` if the best score is 0.
 pub fn records(
     text: &str,
     rank: impl Fn(&[(usize, Vec<String>)]) -> usize,
@@ -189,7 +193,8 @@ pub fn known_column_count(text: &str, map: &ColumnMap) -> usize {
     Sheet::find(head(text), map).map_or(0, count)
 }
 
-/// Returns whether `text` has a header with an arrival and a length. Space-separated cells could be prose, so they count only if `with_blanks` is set.
+/// Returns whether `text` has a header with an arrival and a length. Space-separated cells could be
+/// prose, so they count only if `with_blanks` is set.
 pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
     let is_header = |columns: &Columns, commented: bool| {
         !commented && columns.has("arrival") && columns.has_length()
@@ -200,7 +205,9 @@ pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
     })
 }
 
-/// Returns whether `text` has rows of equal width with numbers, under any header or none. The table importer gives the best errors for such a text. Space-separated words could be prose, so they count only if one names a column or rows of numbers follow.
+/// Returns whether `text` has rows of equal width with numbers, under any header or none. The table
+/// importer gives the best errors for such a text. Space-separated words could be prose, so they
+/// count only if one names a column or rows of numbers follow.
 pub(crate) fn resembles_table(text: &str) -> bool {
     let head = head(text);
     let is_yaml =
@@ -245,7 +252,8 @@ pub(super) fn head(text: &str) -> &str {
 /// A detected header: its separator, row index, cells and recognised columns.
 type HeaderMatch = (Separator, usize, StringRecord, Columns);
 
-/// Finds the header row, preferring one with both an arrival and a length to one with only a length.
+/// Finds the header row, preferring one with both an arrival and a length to one with only a
+/// length.
 fn header(head: &str, map: &ColumnMap) -> Option<HeaderMatch> {
     let is_complete = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
     find_header(head, map, |columns, commented| !commented && is_complete(columns, commented))
@@ -271,7 +279,8 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
     (!header.iter().any(is_number) && first.iter().any(is_number)).then_some((header, first))
 }
 
-/// Finds the first row accepted by `is_header`, which receives the row's columns and whether it is a comment.
+/// Finds the first row accepted by `is_header`, which receives the row's columns and whether it is
+/// a comment.
 fn find_header(
     head: &str,
     map: &ColumnMap,
@@ -300,7 +309,8 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
     first.len() > 1 && first.starts_with('#') || first.starts_with("//")
 }
 
-/// Transposes a small table that has one task per column, as in textbooks (`Arrival Time | 0 | 1 | 2`).
+/// Transposes a small table that has one task per column, as in textbooks
+/// (`Arrival Time | 0 | 1 | 2`).
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
     Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(
         |separator| {
@@ -336,7 +346,8 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
         let mut rows: Vec<_> =
             rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
-        // A title or row count is narrower than the table. A lone `#` is a heading only in a row of full width.
+        // A title or row count is narrower than the table. A lone `#` is a heading only in a row of
+        // full width.
         let width = rows.last().map_or(0, StringRecord::len);
         let is_above = |row: &&StringRecord| {
             if &row[0] == "#" { row.len() != width } else { row.len() < width }

@@ -1,9 +1,12 @@
-//! The output of Slurm's `sacct`, in columns of fixed width or with `-p` and `-P`: a row for each job, and below it one for
-//! each step.
+//! The output of Slurm's `sacct`, in columns of fixed width or with `-p` and `-P`: a row for each
+//! job, and below it one for each step.
 //!
-//! Source: sacct(1). A job ID is `7001`, `7001_4` in an array, or `7001+1` in a heterogeneous job. Steps run within their job, and append `.batch`, `.extern`, `.interactive` or `.0` to its ID. A truncated cell ends in `+`.
+//! Source: sacct(1). A job ID is `7001`, `7001_4` in an array, or `7001+1` in a heterogeneous job.
+//! Steps run within their job, and append `.batch`, `.extern`, `.interactive` or `.0` to its ID. A
+//! truncated cell ends in `+`.
 //!
-//! Partitions, reservations and dependencies are ignored. The components of a heterogeneous job start independently.
+//! Partitions, reservations and dependencies are ignored. The components of a heterogeneous job
+//! start independently.
 
 use super::columns::{Columns, Heading};
 use csv::StringRecord;
@@ -59,7 +62,8 @@ pub(super) enum RowKind {
 }
 
 impl SlurmTable {
-    /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to the most suitable Slurm columns.
+    /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to
+    /// the most suitable Slurm columns.
     pub fn detect(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
         let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
         let find = |names: &[&str]| {
@@ -106,7 +110,8 @@ impl SlurmTable {
         }
     }
 
-    /// Classifies the row with `id` and `name`. `previous_job` is the ID of the nearest job above it.
+    /// Classifies the row with `id` and `name`. `previous_job` is the ID of the nearest job above
+    /// it.
     pub fn row_kind(&self, id: Option<&str>, name: Option<&str>, previous_job: &str) -> RowKind {
         let is_named = name.is_some_and(|name| NAMED_STEPS[..2].contains(&name));
         let Some(id) = id else { return if is_named { RowKind::Step } else { RowKind::Job } };
@@ -132,7 +137,8 @@ impl SlurmTable {
         }
     }
 
-    /// Returns whether the row's state, such as `CANCELLED by 1001`, means that the job may never have started.
+    /// Returns whether the row's state, such as `CANCELLED by 1001`, means that the job may never
+    /// have started.
     pub fn may_be_unstarted(&self, row: &StringRecord) -> bool {
         self.has_state(row, &UNSTARTED)
     }
@@ -165,7 +171,8 @@ fn step_of(id: &str) -> Option<(&str, &str)> {
         .then_some((job, step))
 }
 
-/// Sets each task's priority to the 0-based rank of its Slurm priority, which has 32 bits and runs the largest first.
+/// Sets each task's priority to the 0-based rank of its Slurm priority, which has 32 bits and runs
+/// the largest first.
 pub(super) fn rank_priorities(tasks: &mut [TaskSpec], priorities: &[Option<u32>]) {
     let key = |priority: &u32| u128::from(u32::MAX - priority);
     let mut sorted_keys: Vec<u128> = priorities.iter().flatten().map(key).collect();
@@ -179,7 +186,9 @@ pub(super) fn rank_priorities(tasks: &mut [TaskSpec], priorities: &[Option<u32>]
     }
 }
 
-/// Converts fixed-width `sacct` output to tab-separated text, using the dashes below the header. Returns `None` for other text. Splitting at spaces would fail, because steps have empty cells, and states and names may contain spaces.
+/// Converts fixed-width `sacct` output to tab-separated text, using the dashes below the header.
+/// Returns `None` for other text. Splitting at spaces would fail, because steps have empty cells,
+/// and states and names may contain spaces.
 pub(super) fn fixed_width_to_tabs(text: &str) -> Option<String> {
     let is_rule =
         |line: &str| line.contains("- -") && line.bytes().all(|byte| b"- ".contains(&byte));

@@ -1,4 +1,5 @@
-//! A first pass over a table: its formats of numbers and dates, its epoch, and the program that printed it.
+//! A first pass over a table: its formats of numbers and dates, its epoch, and the program that
+//! printed it.
 
 use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use super::columns::Columns;
@@ -52,7 +53,8 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    /// Scans the rows of `sheet`, and resolves the columns that the header alone does not determine.
+    /// Scans the rows of `sheet`, and resolves the columns that the header alone does not
+    /// determine.
     pub fn from_sheet(sheet: &mut Sheet) -> Self {
         let first_rows: Vec<_> = sheet.rows().1.filter_map(Result::ok).take(50).collect();
         let units_line = first_rows
@@ -72,7 +74,8 @@ impl Survey {
         for column in ["start", "end"].into_iter().filter(|_| !needs_instants && !has_only_starts) {
             sheet.columns.set_position(column, None);
         }
-        // If the table has processors, the node count is needed only for per-node memory such as `4Gn`.
+        // If the table has processors, the node count is needed only for per-node memory such as
+        // `4Gn`.
         if sheet.columns.has("cpu") && (slurm.is_none() || !sheet.columns.has("memory")) {
             sheet.columns.set_position("nodes", None);
         }
@@ -148,13 +151,15 @@ struct Observations {
     /// The smallest arrival that is a clock time, in seconds.
     clock_min: Option<f64>,
     number_max: f64,
-    /// Whether any arrival has at least 6 decimals, which as a number of days resolves a tenth of a second.
+    /// Whether any arrival has at least 6 decimals, which as a number of days resolves a tenth of a
+    /// second.
     has_long_fraction: bool,
     /// Whether any arrival, read as a number of days, is not a whole number of seconds.
     has_fractional_seconds: bool,
     /// The first point in time that is written as a clock time, in seconds.
     first_clock: Option<f64>,
-    /// Whether any clock time falls in each quarter of the day. The fifth entry is for 24:00 and later.
+    /// Whether any clock time falls in each quarter of the day. The fifth entry is for 24:00 and
+    /// later.
     quarters: [bool; 5],
     /// Whether any deadline is a date or a Unix time.
     deadline_is_date: bool,
@@ -243,7 +248,8 @@ impl Observations {
         }
     }
 
-    /// Returns the order of day and month. If all dates are on one day, either order gives the same run.
+    /// Returns the order of day and month. If all dates are on one day, either order gives the same
+    /// run.
     fn order(&self) -> DateOrder {
         self.order.unwrap_or(if self.has_other_days {
             DateOrder::Unclear

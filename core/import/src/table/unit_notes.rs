@@ -1,4 +1,5 @@
-//! Collects the units that a table's times are written in, and reports the numbers whose unit is a guess.
+//! Collects the units that a table's times are written in, and reports the numbers whose unit is a
+//! guess.
 
 use super::row::{Row, RowBursts};
 use super::sheet::Sheet;
@@ -36,7 +37,8 @@ impl ColumnUnits {
 }
 
 impl UnitNotes {
-    /// Records the plain times of a row. If it `has_bursts`, its length is left to [`Self::record_bursts`].
+    /// Records the plain times of a row. If it `has_bursts`, its length is left to
+    /// [`Self::record_bursts`].
     pub fn record_times(&mut self, row: &Row, has_bursts: bool) {
         for (units, column) in self.columns.iter_mut().zip(TIMES) {
             let cell = row.text(column).filter(|_| column != "length" || !has_bursts);
@@ -77,7 +79,9 @@ impl UnitNotes {
         units
     }
 
-    /// Returns notes on mixed units, which are rarely intended. Numbers without a unit are still read as seconds, as documented. A column of plain times that has numbers both with and without units gets no note.
+    /// Returns notes on mixed units, which are rarely intended. Numbers without a unit are still
+    /// read as seconds, as documented. A column of plain times that has numbers both with and
+    /// without units gets no note.
     pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {

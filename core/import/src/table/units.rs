@@ -20,7 +20,8 @@ pub fn attach_units(text: &str) -> String {
     attached
 }
 
-/// Splits a time such as `9 ms` into its number and the seconds in its unit. Returns `None` if it ends in no unit.
+/// Splits a time such as `9 ms` into its number and the seconds in its unit. Returns `None` if it
+/// ends in no unit.
 pub fn split_unit(time: &str) -> Option<(&str, f64)> {
     let end = time.trim_end_matches(|c: char| !c.is_numeric()).len();
     let (number, word) = time.split_at(end);

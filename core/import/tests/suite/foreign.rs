@@ -1,4 +1,5 @@
-//! Files of unsupported tools: the tables suggested by the errors can be imported, and files that only resemble those formats are accepted.
+//! Files of unsupported tools: the tables suggested by the errors can be imported, and files that
+//! only resemble those formats are accepted.
 
 use switchyard_import::{ForeignFile, open};
 

@@ -1,4 +1,5 @@
-//! DOT graphs as tools write them: which way their arrows point, and what their vertices are called.
+//! DOT graphs as tools write them: which way their arrows point, and what their vertices are
+//! called.
 
 use switchyard_import::{Format, Imported, open, open_as};
 

@@ -116,7 +116,8 @@ fn an_invalid_log_is_rejected_with_its_position() {
         b"; Version: 2.2\n",
         "there are no jobs in this file: expected lines of 18 numbers",
     );
-    // A file truncated at any point must not panic: it is rejected or read without the incomplete job.
+    // A file truncated at any point must not panic: it is rejected or read without the incomplete
+    // job.
     for end in 0..LOG.len() {
         let _ = open("x.swf", &LOG.as_bytes()[..end]);
     }

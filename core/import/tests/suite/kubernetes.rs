@@ -18,7 +18,8 @@ fn read(text: &str) -> Imported {
     imported
 }
 
-/// Runs `scenario`, and returns one line per service with its containers' nodes, such as `web: - w1 w2`. A pending container is `-`, and a completed one is `done`.
+/// Runs `scenario`, and returns one line per service with its containers' nodes, such as
+/// `web: - w1 w2`. A pending container is `-`, and a completed one is `done`.
 fn final_placement(scenario: &Scenario) -> String {
     let view = run_to_end(scenario);
     let mut lines = String::new();
@@ -499,7 +500,8 @@ fn selectors_respect_namespaces() {
     );
 }
 
-/// Returns a List item like those of `kubectl get -o yaml`. `owner` is `"Kind name"` or empty, and `rest` holds the spec and status.
+/// Returns a List item like those of `kubectl get -o yaml`. `owner` is `"Kind name"` or empty, and
+/// `rest` holds the spec and status.
 fn list_item(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
     let owner = match owner.split_once(' ') {
         Some((kind, name)) => {
@@ -619,7 +621,8 @@ fn pods_without_their_controllers_are_grouped_by_owner() {
     assert_eq!(names, ["n1", "n2"]);
 }
 
-/// Large files are pruned of fields that do not affect placement, and errors keep their line numbers.
+/// Large files are pruned of fields that do not affect placement, and errors keep their line
+/// numbers.
 #[test]
 fn a_large_cluster_is_read_as_a_small_one() {
     let pod = |number: usize, cpu: &str| {

@@ -57,7 +57,8 @@ fn machine_size_is_read_from_any_header_spelling() {
 
 #[test]
 fn a_job_that_never_started_holds_nothing_up() {
-    // Jobs 2 and 3 were cancelled in the queue, 4 failed there, 5 was cancelled while running, and 6 took under half a second.
+    // Jobs 2 and 3 were cancelled in the queue, 4 failed there, 5 was cancelled while running, and
+    // 6 took under half a second.
     let log = "\
 ; MaxProcs: 128
 1 0 0 1000 100 -1 -1 100 2000 -1 1 1 1 -1 1 -1 -1 -1

@@ -1,4 +1,5 @@
-//! Importing containers and graphs: Compose files, Kubernetes manifests, WfCommons workflows and DOT graphs.
+//! Importing containers and graphs: Compose files, Kubernetes manifests, WfCommons workflows and
+//! DOT graphs.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
@@ -514,7 +515,8 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
     assert_eq!(view.containers[0].ruled_out[0].1, 3);
 }
 
-/// A budget applies only within its namespace. A budget or affinity term without a selector matches no pods.
+/// A budget applies only within its namespace. A budget or affinity term without a selector matches
+/// no pods.
 #[test]
 fn a_missing_selector_selects_nothing() {
     let deployment = |name: &str, namespace: &str, spec: &str| {

@@ -1,4 +1,5 @@
-//! Task tables from courses, simulators and spreadsheets: the imported tasks, and the notes on skipped input.
+//! Task tables from courses, simulators and spreadsheets: the imported tasks, and the notes on
+//! skipped input.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::{open, table};
@@ -16,7 +17,8 @@ fn read(text: &str) -> (Vec<String>, Vec<String>) {
     (parsed.tasks.iter().map(format_task).collect(), parsed.notes)
 }
 
-/// Each spelling must yield P1 (0 s, 5 s, priority 2) and P2 (1 s, 2.5 s, priority 1), without notes.
+/// Each spelling must yield P1 (0 s, 5 s, priority 2) and P2 (1 s, 2.5 s, priority 1), without
+/// notes.
 #[test]
 fn one_table_in_every_spelling() {
     let spellings = [

@@ -1,4 +1,5 @@
-//! Tables that are more than a list of tasks: what `sacct` prints, logs with dates and Unix times, and periodic task sets.
+//! Tables that are more than a list of tasks: what `sacct` prints, logs with dates and Unix times,
+//! and periodic task sets.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Policy;
@@ -14,7 +15,8 @@ fn imported(text: &str) -> Imported {
     imported
 }
 
-/// Asserts that the tasks, formatted as `name arrival length xPROCESSORS`, equal `expected`, and that each of `notes` occurs in an import note.
+/// Asserts that the tasks, formatted as `name arrival length xPROCESSORS`, equal `expected`, and
+/// that each of `notes` occurs in an import note.
 #[track_caller]
 fn assert_tasks(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
     let Imported { mut scenario, ignored } = imported(text);

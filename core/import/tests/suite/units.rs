@@ -1,4 +1,5 @@
-//! Time units that are separated from their numbers by spaces, implied by a program's log, or given by the user.
+//! Time units that are separated from their numbers by spaces, implied by a program's log, or given
+//! by the user.
 
 use switchyard_import::table::{ColumnMap, Table, read, read_mapped};
 

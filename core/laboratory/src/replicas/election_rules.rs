@@ -1,4 +1,5 @@
-//! Checks two rules of Raft's elections. Breaking them harms only progress, which a schedule cannot observe directly.
+//! Checks two rules of Raft's elections. Breaking them harms only progress, which a schedule cannot
+//! observe directly.
 
 use super::node::Register;
 use crate::guarantee::Guarantee;

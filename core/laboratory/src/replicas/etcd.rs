@@ -1,8 +1,10 @@
-//! Writes a schedule of Raft as the lines that etcd's trace specification reads (`tla/Traceetcdraft.tla` of etcd-io/raft).
+//! Writes a schedule of Raft as the lines that etcd's trace specification reads
+//! (`tla/Traceetcdraft.tla` of etcd-io/raft).
 //!
-//! etcd sends its own vote and its own acknowledgements to itself, and releases messages with `Ready`. Replicas here do neither,
-//! so those lines are added. etcd also keeps its commit index across a restart, so the tracer follows the commit and match
-//! indexes that the specification has. Pre-votes, reads and learners have no lines.
+//! etcd sends its own vote and its own acknowledgements to itself, and releases messages with
+//! `Ready`. Replicas here do neither, so those lines are added. etcd also keeps its commit index
+//! across a restart, so the tracer follows the commit and match indexes that the specification has.
+//! Pre-votes, reads and learners have no lines.
 
 mod line;
 mod translate;
@@ -24,7 +26,8 @@ const LINES_MIN: usize = 100;
 pub struct EtcdTrace {
     /// A line of JSON for each event.
     pub text: String,
-    /// A description of the first step that the specification cannot express. TLC will refuse the trace there.
+    /// A description of the first step that the specification cannot express. TLC will refuse the
+    /// trace there.
     pub warning: Option<String>,
 }
 
@@ -69,9 +72,11 @@ struct Tracer {
     voters: ReplicaSet,
     nodes: Vec<Node>,
     sent: Vec<Sent>,
-    /// The index in `sent` of each message that has a line. A duplicate shares the index of its original.
+    /// The index in `sent` of each message that has a line. A duplicate shares the index of its
+    /// original.
     by_serial: Vec<Option<usize>>,
-    /// The lines of the trace, in groups. A group has one line, except that the line which sends a request is repeated for each time that the request arrives.
+    /// The lines of the trace, in groups. A group has one line, except that the line which sends a
+    /// request is repeated for each time that the request arrives.
     lines: Vec<Vec<Line>>,
 }
 
@@ -92,7 +97,8 @@ struct Sent {
 }
 
 impl Tracer {
-    /// Traces events of which only the first can be the arrival of a message. Returns a warning if one cannot be expressed.
+    /// Traces events of which only the first can be the arrival of a message. Returns a warning if
+    /// one cannot be expressed.
     fn on_events(&mut self, events: &[Event]) -> Option<String> {
         let mut warning = None;
         let response = events.iter().find_map(|event| match event {
@@ -167,7 +173,8 @@ impl Tracer {
         let node = &mut self.nodes[message.to.index()];
         let state = node.state;
         match message.kind {
-            // The specification cannot send a response twice, and the second copy would change nothing.
+            // The specification cannot send a response twice, and the second copy would change
+            // nothing.
             Kind::VoteResponse | Kind::AppendResponse if sent.has_arrived => return false,
             Kind::Vote if response.is_some_and(|response| node.is_sticky(&message, &response)) => {
                 return false;
@@ -181,7 +188,8 @@ impl Tracer {
             }
             _ => {}
         }
-        // A duplicate is sent together with its original, because the sender's state may have changed since.
+        // A duplicate is sent together with its original, because the sender's state may have
+        // changed since.
         let group = &mut self.lines[sent.group];
         let send = Line { action: Action::Send(message), ..group[0] };
         if !sent.has_arrived {
@@ -193,7 +201,8 @@ impl Tracer {
         true
     }
 
-    /// Writes the lines for a status change. One handler corresponds to several actions of the specification, and each line has the state after its action.
+    /// Writes the lines for a status change. One handler corresponds to several actions of the
+    /// specification, and each line has the state after its action.
     fn on_status_change(&mut self, id: ReplicaId, after: Status, vote: Option<ReplicaId>) {
         let before = self.nodes[id.index()].state;
         let role = if after.role == Role::PreCandidate { Role::Follower } else { after.role };
@@ -249,7 +258,8 @@ impl Tracer {
 }
 
 impl Node {
-    /// Returns whether only leader stickiness, which the specification lacks, explains this response to a vote request.
+    /// Returns whether only leader stickiness, which the specification lacks, explains this
+    /// response to a vote request.
     fn is_sticky(&self, request: &Message, response: &Message) -> bool {
         let last_entry = (self.log.last().copied().unwrap_or_default(), self.state.last);
         let could_vote = request.term == self.state.term
@@ -258,7 +268,8 @@ impl Node {
         response.reject && (could_vote || response.term < request.term)
     }
 
-    /// Stores the entries of an append, and shortens the append to one that the specification would store too.
+    /// Stores the entries of an append, and shortens the append to one that the specification would
+    /// store too.
     fn accept(&mut self, append: &mut Message, sender_log: &[Term]) {
         if append.end() <= self.state.commit {
             return;

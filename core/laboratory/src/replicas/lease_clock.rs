@@ -1,10 +1,13 @@
-//! The model of time for leases: a lease lasts until the timers that have fired prove that it is over.
+//! The model of time for leases: a lease lasts until the timers that have fired prove that it is
+//! over.
 //!
-//! Messages take no time, and a timer may be late but never early. So a timer that was set during a lease proves, when it
-//! fires, that its shortest delay has passed since then. The model assumes the worst clocks: the slowest for the holder of a
-//! lease, and the fastest for every timer. A lease therefore lasts at least as long as in any real run with the same steps.
+//! Messages take no time, and a timer may be late but never early. So a timer that was set during a
+//! lease proves, when it fires, that its shortest delay has passed since then. The model assumes
+//! the worst clocks: the slowest for the holder of a lease, and the fastest for every timer. A
+//! lease therefore lasts at least as long as in any real run with the same steps.
 //!
-//! Only remaining times are kept, and only while a lease is running, so time adds finitely many states.
+//! Only remaining times are kept, and only while a lease is running, so time adds finitely many
+//! states.
 
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
@@ -28,7 +31,8 @@ struct Lease {
     timer: TimerId,
     /// The longest time that the lease can still last, in microseconds of the fastest clock.
     remaining: u64,
-    /// The timers that would shorten `remaining`, sorted, each with the time that remains once it has fired.
+    /// The timers that would shorten `remaining`, sorted, each with the time that remains once it
+    /// has fired.
     remaining_after: Vec<(TimerId, u64)>,
 }
 
@@ -61,7 +65,8 @@ impl LeaseClock {
         }
     }
 
-    /// Lets time pass until `timer` can fire. Returns the timers of the leases that are over by then.
+    /// Lets time pass until `timer` can fire. Returns the timers of the leases that are over by
+    /// then.
     pub fn wait_for(&mut self, timer: TimerId) -> Vec<TimerId> {
         for lease in &mut self.leases {
             if let Some(&(_, remaining)) =

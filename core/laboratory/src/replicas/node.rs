@@ -1,4 +1,5 @@
-//! The host of one replica: its disk, timers, register and clients. It checks the invariants after each handler.
+//! The host of one replica: its disk, timers, register and clients. It checks the invariants after
+//! each handler.
 
 use super::Replicas;
 use super::election_rules::{Reaction, is_refused_vote};
@@ -31,13 +32,15 @@ pub(super) struct Node {
     register: Register,
     /// The values of the writes that clients are waiting for.
     pub pending_writes: Vec<u8>,
-    /// The unanswered reads, each with the log index of the latest write that any client had observed when it began.
+    /// The unanswered reads, each with the log index of the latest write that any client had
+    /// observed when it began.
     pub pending_reads: Vec<(RequestId, Index)>,
 }
 
 impl Node {
     pub fn timers(&self, alarm: Alarm) -> impl Iterator<Item = AnyTimer> {
-        // Schedule files of earlier releases count Raft's leases among the numbered timers of the `timer` step.
+        // Schedule files of earlier releases count Raft's leases among the numbered timers of the
+        // `timer` step.
         let kind = |timer: &AnyTimer| match timer {
             AnyTimer::Raft(raft::Timer::Lease(_)) => Alarm::Other,
             _ => timer.alarm(),

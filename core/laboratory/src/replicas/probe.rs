@@ -1,4 +1,5 @@
-//! Probes a state with two leaders for a stale read, so that a search does not have to find the client steps by itself.
+//! Probes a state with two leaders for a stale read, so that a search does not have to find the
+//! client steps by itself.
 
 use super::{Replicas, Step};
 use crate::guarantee::Guarantee;
@@ -6,8 +7,9 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, Role};
 
 impl Replicas {
-    /// Writes to the latest leader while an earlier one is cut off, and then reads from the earlier one. Returns these steps
-    /// if the read is stale. Only replicas with a model of time are probed.
+    /// Writes to the latest leader while an earlier one is cut off, and then reads from the earlier
+    /// one. Returns these steps if the read is stale. Only replicas with a model of time are
+    /// probed.
     pub fn probe_stale_read(&self) -> Option<Vec<Step>> {
         if self.lease_clock.is_none() || self.violation.is_some() {
             return None;

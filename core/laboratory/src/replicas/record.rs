@@ -1,4 +1,5 @@
-//! Turns a schedule of steps into a recording (for diagrams) and a storyboard (a step-by-step narrative).
+//! Turns a schedule of steps into a recording (for diagrams) and a storyboard (a step-by-step
+//! narrative).
 
 use super::node::{Node, Register};
 use super::step::replica_name;
@@ -39,7 +40,8 @@ struct Recorder<'a> {
     cause: Option<usize>,
 }
 
-/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not enabled is skipped and noted in the recording's `facts`.
+/// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not
+/// enabled is skipped and noted in the recording's `facts`.
 pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
     let lanes = replicas.replica_set().iter().map(replica_name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
@@ -185,7 +187,8 @@ impl Recorder<'_> {
         self.recording.causes.push(self.cause);
     }
 
-    /// Records the invocation of an operation. Each one gets a new client, because an earlier one may still be pending.
+    /// Records the invocation of an operation. Each one gets a new client, because an earlier one
+    /// may still be pending.
     fn call(&mut self, id: ReplicaId, request: RequestId, name: &'static str, action: Action) {
         let client = self.operations.len();
         let key = Value::Text("x".to_owned());

@@ -23,7 +23,8 @@ const VERBS: [&str; 12] = [
     "talk",
 ];
 
-/// An event that a schedule applies to a protocol's replicas. A message that no step delivers is lost.
+/// An event that a schedule applies to a protocol's replicas. A message that no step delivers is
+/// lost.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub enum Step {
@@ -33,7 +34,8 @@ pub enum Step {
     Timeout(ReplicaId),
     /// `heartbeat n1`: the replica sends a heartbeat.
     Heartbeat(ReplicaId),
-    /// `timer n1 2`: a timer other than the election and heartbeat timers fires, here the replica's second.
+    /// `timer n1 2`: a timer other than the election and heartbeat timers fires, here the replica's
+    /// second.
     Timer(ReplicaId, u8),
     /// `write n1`: a client asks the replica to write the next number.
     Write(ReplicaId),
@@ -49,11 +51,13 @@ pub enum Step {
     Duplicate(MessageRef),
     /// `drop n1 n2`: all messages in flight from the first replica to the second are lost.
     Drop(ReplicaId, ReplicaId),
-    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none is left.
+    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none
+    /// is left.
     Talk(ReplicaSet),
 }
 
-/// A reference to a message in flight. `Accept n1 n2 2` is the second oldest of its kind from n1 to n2.
+/// A reference to a message in flight. `Accept n1 n2 2` is the second oldest of its kind from n1 to
+/// n2.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRef {
     pub kind: Cow<'static, str>,

@@ -12,7 +12,8 @@ const PERIODS_MAX: u64 = 6;
 /// The longest delay, in election timeouts.
 const TIMEOUTS_MAX: u64 = 5;
 
-/// Returns the random faults of `seed`, and some periods of one election timeout in which a link delays its messages.
+/// Returns the random faults of `seed`, and some periods of one election timeout in which a link
+/// delays its messages.
 pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut steps = random_faults(scenario, seed);
     let Some(plan) = scenario.control.as_ref().map(|control| control.build()) else { return steps };

@@ -1,4 +1,5 @@
-//! The storyboard (step-by-step narrative) of a scheduler run: its faults, and the state of its replicas at each fault.
+//! The storyboard (step-by-step narrative) of a scheduler run: its faults, and the state of its
+//! replicas at each fault.
 
 use crate::protocol_params::{describe_replica, join_sentences};
 use switchyard_base::clock::Time;
@@ -11,7 +12,8 @@ use switchyard_world::world::World;
 
 const ENTRIES_SHOWN: usize = 8;
 
-/// Appends to each line the term and the log of every replica that has changed since the previous line. `lines` must be in time order.
+/// Appends to each line the term and the log of every replica that has changed since the previous
+/// line. `lines` must be in time order.
 pub(super) fn storyboard(
     scenario: &Scenario,
     lines: impl Iterator<Item = (Time, Text)>,
@@ -38,7 +40,8 @@ pub(super) fn storyboard(
     Ok(lines.map(with_states).collect())
 }
 
-/// Formats the terms of the last entries, preceded by the index of the last omitted entry. `?` marks a gap in the log.
+/// Formats the terms of the last entries, preceded by the index of the last omitted entry. `?`
+/// marks a gap in the log.
 fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
     let shown = &replica.log_terms[replica.log_terms.len().saturating_sub(ENTRIES_SHOWN)..];
     let hidden = replica.last_index.0.saturating_sub(shown.len() as u64);

@@ -12,7 +12,8 @@ macro_rules! builtin {
     };
 }
 
-/// The built-in store experiments. Each tuple holds the name, whether the topic is coordination rather than consistency, the file's contents, and the Chinese title and summary.
+/// The built-in store experiments. Each tuple holds the name, whether the topic is coordination
+/// rather than consistency, the file's contents, and the Chinese title and summary.
 pub const BUILTINS: &[(&str, bool, &str, &str, &str)] = &[
     builtin!(
         "linearizable",

@@ -16,7 +16,8 @@ const BACKOFF: Duration = Duration::from_millis(20);
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReadTarget {
     Leader,
-    /// The contacted replica, once it has applied `revision` and an entry proposed at the time `closed` or later.
+    /// The contacted replica, once it has applied `revision` and an entry proposed at the time
+    /// `closed` or later.
     Replica {
         revision: Revision,
         closed: Time,

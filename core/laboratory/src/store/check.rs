@@ -27,7 +27,8 @@ impl Store {
     /// Checks that the fields are consistent and within their bounds.
     ///
     /// # Errors
-    /// Returns an error if a field is invalid, with the path of the first such field and what was expected.
+    /// Returns an error if a field is invalid, with the path of the first such field and what was
+    /// expected.
     pub fn check(&self) -> Result<(), String> {
         check_range("until", self.until, POSITIVE_DURATION_RANGE)?;
         check_range("staleness", self.staleness, POSITIVE_DURATION_RANGE)?;

@@ -1,4 +1,5 @@
-//! The conditions that a random search of a store can look for. A condition counts as false if its checker runs out of budget.
+//! The conditions that a random search of a store can look for. A condition counts as false if its
+//! checker runs out of budget.
 
 use super::sim::Sim;
 use super::wait_queue::{FENCING, MUTUAL_EXCLUSION, ONE_LEADER, PERMITS};
@@ -29,12 +30,14 @@ pub(super) enum Condition {
 }
 
 impl Store {
-    /// Returns the conditions that apply to this store, as texts that [`Self::hunt`] accepts. The first is the default.
+    /// Returns the conditions that apply to this store, as texts that [`Self::hunt`] accepts. The
+    /// first is the default.
     pub fn conditions(&self) -> Vec<Text> {
         self.known_conditions().into_iter().map(|(_, label)| label).collect()
     }
 
-    /// Parses a condition in English or Chinese. An empty text and the wording of earlier releases both select the default.
+    /// Parses a condition in English or Chinese. An empty text and the wording of earlier releases
+    /// both select the default.
     pub(super) fn parse_condition(&self, sentence: &str) -> Result<(Condition, Text), String> {
         let sentence = sentence.trim().trim_end_matches('.').to_lowercase();
         let conditions = self.known_conditions();
@@ -116,7 +119,9 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns the estimated cost of the run and of checking it, in the units of [`Sim::work`]. The search for a valid order grows faster than the history, up to [`VERDICT_WORK_MAX`]; the search for lost writes compares all pairs.
+    /// Returns the estimated cost of the run and of checking it, in the units of [`Sim::work`]. The
+    /// search for a valid order grows faster than the history, up to [`VERDICT_WORK_MAX`]; the
+    /// search for lost writes compares all pairs.
     pub fn cost(&self) -> u64 {
         let pairs = (self.journal.operations.len() as u64).pow(2);
         self.work + pairs.min(VERDICT_WORK_MAX.0 / 100) + pairs / 32
@@ -136,7 +141,9 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns whether the run violates the consistency model in `question`. Session guarantees are defined by the store's write order, which [`judge`] does not have. With write-back, the version counters order only the writes of one key.
+    /// Returns whether the run violates the consistency model in `question`. Session guarantees are
+    /// defined by the store's write order, which [`judge`] does not have. With write-back, the
+    /// version counters order only the writes of one key.
     pub fn violates_model(&self, question: Option<Question>) -> bool {
         match question.zip(self.history()) {
             Some((
@@ -154,7 +161,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns whether the history alone, without the store's write order, violates the model in `question`.
+    /// Returns whether the history alone, without the store's write order, violates the model in
+    /// `question`.
     pub fn history_violates_model(&self, question: Option<Question>) -> bool {
         question
             .zip(self.history())

@@ -1,4 +1,6 @@
-//! Applies the scripted faults of a store simulation. A fault that does not apply, such as the restart of a running node, has no effect. A lane is the index of a participant: a client, a node or the locked resource.
+//! Applies the scripted faults of a store simulation. A fault that does not apply, such as the
+//! restart of a running node, has no effect. A lane is the index of a participant: a client, a node
+//! or the locked resource.
 
 use super::Step;
 use super::network::Link;
@@ -39,7 +41,8 @@ impl Sim<'_> {
             self.impair([&slow.from, &slow.to], Some(delay), &label);
         }
         if step.heal.is_some() {
-            // Mark only the lanes with the most impaired links: an isolated node, or the smaller side of a partition.
+            // Mark only the lanes with the most impaired links: an isolated node, or the smaller
+            // side of a partition.
             let impaired = |links: &Vec<Link>| {
                 links.iter().filter(|link| link.is_cut || !link.extra_delay.is_zero()).count()
             };

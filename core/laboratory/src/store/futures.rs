@@ -1,6 +1,8 @@
-//! Estimates the probability of a condition over time, by sampling futures (random continuations) from points in one run.
+//! Estimates the probability of a condition over time, by sampling futures (random continuations)
+//! from points in one run.
 //!
-//! A future keeps the state, the messages in flight, the timers and the script; all later random draws are new.
+//! A future keeps the state, the messages in flight, the timers and the script; all later random
+//! draws are new.
 
 use super::Store;
 use super::sim::Sim;
@@ -8,14 +10,16 @@ use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
 use switchyard_diagram::{Chance, Severity};
 
-/// The number of equal intervals in the curve. The probability is estimated at the start and at the end of each interval.
+/// The number of equal intervals in the curve. The probability is estimated at the start and at the
+/// end of each interval.
 const INTERVALS: u64 = 20;
 /// The total budget for all futures, in the units of [`Sim::cost`]. A long run gets fewer samples.
 const BUDGET: u64 = 2_500_000;
 const CAUSES_MAX: usize = 6;
 
 impl Store {
-    /// Estimates the probability of `condition` at times from the start of the run until it first holds, or until the end.
+    /// Estimates the probability of `condition` at times from the start of the run until it first
+    /// holds, or until the end.
     ///
     /// # Errors
     /// Returns an error if [`Self::check`] fails or `condition` is not one of [`Self::conditions`].

@@ -1,8 +1,11 @@
-//! Hosts a consensus protocol's replicas: provides timers and a disk, and carries out the effects of their handlers.
+//! Hosts a consensus protocol's replicas: provides timers and a disk, and carries out the effects
+//! of their handlers.
 //!
-//! The host follows the contract in the crate documentation of [`switchyard_consensus`]. If there is no protocol, a single node applies each command immediately, and its state is durable.
+//! The host follows the contract in the crate documentation of [`switchyard_consensus`]. If there
+//! is no protocol, a single node applies each command immediately, and its state is durable.
 //!
-//! A lane is the index of a participant (clients first, then nodes). Background traffic, such as heartbeats, is left out of recordings.
+//! A lane is the index of a participant (clients first, then nodes). Background traffic, such as
+//! heartbeats, is left out of recordings.
 
 use super::machine::{Command, StateMachine};
 use super::network::Packet;
@@ -73,7 +76,8 @@ impl Node {
 }
 
 impl Sim<'_> {
-    /// Starts all nodes. n1 campaigns at once, so that a short run does not begin with an election timeout.
+    /// Starts all nodes. n1 campaigns at once, so that a short run does not begin with an election
+    /// timeout.
     pub fn start_nodes(&mut self) {
         let first = self.first_node();
         (first..first + self.nodes.len()).for_each(|lane| self.boot(lane));
@@ -131,21 +135,24 @@ impl Sim<'_> {
         lanes.filter(|lane| self.is_leader(*lane)).max_by_key(term)
     }
 
-    /// Returns the leader, if it has applied everything that earlier leaders committed and no running node knows of a later term.
+    /// Returns the leader, if it has applied everything that earlier leaders committed and no
+    /// running node knows of a later term.
     pub fn current_leader(&self) -> Option<&Node> {
         let latest =
             self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
         Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
     }
 
-    /// Returns whether the leader's replicas have the same data as the leader, or `None` if there is no current leader.
+    /// Returns whether the leader's replicas have the same data as the leader, or `None` if there
+    /// is no current leader.
     pub fn logs_agree(&self) -> Option<bool> {
         let leader = self.current_leader()?;
         let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
         let peers = |replica: &Replica| {
             replica.view().peers.iter().all(|peer| agrees(&self.nodes[peer.id.index()]))
         };
-        // Only primary-backup has nodes that are no peers of its leader: the view service and the spares.
+        // Only primary-backup has nodes that are no peers of its leader: the view service and the
+        // spares.
         Some(
             self.nodes.iter().all(agrees)
                 || self.has_view_service() && leader.replica.as_ref().is_some_and(peers),
@@ -169,7 +176,8 @@ impl Sim<'_> {
     }
 
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
-        // A timer that expired during a pause may have been reset by a message that was queued before it.
+        // A timer that expired during a pause may have been reset by a message that was queued
+        // before it.
         if self.events.is_current(lane, timer, number) {
             self.call_handler(lane, timer.alarm() != Alarm::Election, |replica, out| {
                 replica.on_timer(timer, out)
@@ -200,7 +208,8 @@ impl Sim<'_> {
         ReplicaId((lane - self.first_node()) as u8)
     }
 
-    /// Applies timer effects immediately, and the other effects once all earlier writes are durable.
+    /// Applies timer effects immediately, and the other effects once all earlier writes are
+    /// durable.
     fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
         let effects = out.into_effects();
         for effect in &effects {

@@ -1,6 +1,8 @@
 //! The search for a seed under which a condition holds.
 //!
-//! A seed determines the latencies and operations. If the condition does not hold, the same seed also generates up to three faults within the run's duration, each with its recovery, and the run is repeated with them.
+//! A seed determines the latencies and operations. If the condition does not hold, the same seed
+//! also generates up to three faults within the run's duration, each with its recovery, and the run
+//! is repeated with them.
 
 use super::condition::Condition;
 use super::shrink::Shrinker;
@@ -15,7 +17,8 @@ use switchyard_scenario::{ALL, All, DirectedLink, LEADER};
 
 /// The maximum number of events in a counterexample's narrative. The latest events are kept.
 const STORYBOARD_MAX: usize = 40;
-/// The budget for finding the time at which the condition first holds, in the units of [`Sim::cost`].
+/// The budget for finding the time at which the condition first holds, in the units of
+/// [`Sim::cost`].
 const BISECTION_BUDGET: u64 = 500_000;
 
 /// A shrunk run of a store in which a condition holds.
@@ -27,7 +30,8 @@ pub struct Counterexample {
     pub seed: u64,
     /// The shrunk scenario.
     pub store: Store,
-    /// The number of operations and faults before shrinking. A round of a recipe counts once per client.
+    /// The number of operations and faults before shrinking. A round of a recipe counts once per
+    /// client.
     pub steps_before: usize,
     /// The number of operations and faults after shrinking.
     pub steps: usize,
@@ -36,8 +40,8 @@ pub struct Counterexample {
 }
 
 impl Store {
-    /// Tries the seeds in order, and shrinks the first counterexample. `progress` gets the number of seeds tried, and returns
-    /// false to cancel.
+    /// Tries the seeds in order, and shrinks the first counterexample. `progress` gets the number
+    /// of seeds tried, and returns false to cancel.
     ///
     /// # Errors
     /// Returns an error if [`Self::check`] fails or `condition` is not one of [`Self::conditions`].
@@ -73,7 +77,8 @@ impl Store {
         Ok(None)
     }
 
-    /// Returns this store, either unchanged or with the random faults of `seed`, if `condition` holds in its run.
+    /// Returns this store, either unchanged or with the random faults of `seed`, if `condition`
+    /// holds in its run.
     pub(super) fn counterexample(&self, seed: u64, condition: Condition) -> Option<Self> {
         let mut sim = Sim::new(self, seed);
         sim.run_to(Time::NEVER);
@@ -87,7 +92,9 @@ impl Store {
         sim.holds(condition).then(|| faulty.clone())
     }
 
-    /// Finds by bisection the time from which `condition` holds, or returns `None` if it does not hold at the end. The result is exact to a millisecond, unless the run is too long to repeat that often.
+    /// Finds by bisection the time from which `condition` holds, or returns `None` if it does not
+    /// hold at the end. The result is exact to a millisecond, unless the run is too long to repeat
+    /// that often.
     pub(super) fn first_hit_time(&self, seed: u64, condition: Condition) -> Option<Time> {
         let run = |end| {
             let mut sim = Sim::new(self, seed);
@@ -121,7 +128,8 @@ impl Store {
         let mut store = self.clone();
         let [start, end, until] =
             [self.clients.start.0, end.0, self.until.0].map(|micros| micros / 1_000);
-        // The longest faults outlast a timeout and a lease: dividing microseconds by 400 gives 2.5 times as long, in milliseconds.
+        // The longest faults outlast a timeout and a lease: dividing microseconds by 400 gives 2.5
+        // times as long, in milliseconds.
         let longest = self
             .recipe
             .as_ref()
@@ -182,7 +190,8 @@ impl Store {
                 heal,
             ],
             _ => {
-                // In half of the partitions the clients can reach both sides. The first and last names go to different sides, so neither side is empty.
+                // In half of the partitions the clients can reach both sides. The first and last
+                // names go to different sides, so neither side is empty.
                 let participants =
                     if nodes.len() > 1 && rng.below(2) == 0 { nodes } else { participants };
                 let mut sides = vec![Vec::new(), Vec::new()];

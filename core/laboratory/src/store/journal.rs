@@ -1,4 +1,5 @@
-//! The journal of a store run. It always records the operation history, and records messages and annotations only for a diagram.
+//! The journal of a store run. It always records the operation history, and records messages and
+//! annotations only for a diagram.
 
 use super::machine::int;
 use super::sim::Sim;
@@ -38,7 +39,8 @@ pub(super) struct Journal {
     pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
     /// Writes whose log entry was replaced by another after they were applied.
     pub replaced_writes: BTreeSet<(String, u32)>,
-    /// The number of times that a client acquired a lock, the leadership or a permit, or passed a barrier.
+    /// The number of times that a client acquired a lock, the leadership or a permit, or passed a
+    /// barrier.
     pub grants: usize,
     /// The maximum number of simultaneous holders.
     pub holders_max: usize,
@@ -55,7 +57,8 @@ impl Journal {
         Self { detail, has_transactions: store.has_transactions(), ..Self::default() }
     }
 
-    /// Records a message that has not arrived yet. Returns its index, or `None` if it is not recorded.
+    /// Records a message that has not arrived yet. Returns its index, or `None` if it is not
+    /// recorded.
     pub fn record_message(
         &mut self,
         (from, to): (usize, usize),
@@ -168,7 +171,8 @@ impl Sim<'_> {
         })
     }
 
-    /// Returns the calls, replies and marks as sentences in time order, each with its time and severity.
+    /// Returns the calls, replies and marks as sentences in time order, each with its time and
+    /// severity.
     pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
         let mut calls = Vec::new();
         let mut answers = Vec::new();

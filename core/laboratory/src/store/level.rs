@@ -8,16 +8,19 @@ use switchyard_history::session::Guarantee;
 use switchyard_history::staleness::Bound;
 use switchyard_history::{Consistency, Question, Work};
 
-/// A consistency model. Each variant defines how a log-based store serves reads; writes always go through the leader.
+/// A consistency model. Each variant defines how a log-based store serves reads; writes always go
+/// through the leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Level {
     /// Reads are served by the leader, once it has confirmed its leadership.
     #[default]
     Linearizable,
-    /// Reads are served by any replica that has the highest store revision that the client has seen.
+    /// Reads are served by any replica that has the highest store revision that the client has
+    /// seen.
     Sequential,
-    /// Reads are served by any replica that has the writes which the client has read. The client overlays its own writes on the reply.
+    /// Reads are served by any replica that has the writes which the client has read. The client
+    /// overlays its own writes on the reply.
     Causal,
     /// All four session guarantees, served like `Causal`.
     Session,
@@ -25,11 +28,14 @@ pub enum Level {
     ReadYourWrites,
     /// Reads are served by any replica that has the writes which the client has read.
     MonotonicReads,
-    /// Reads are served by any replica, since every prefix of the log has each client's writes in order.
+    /// Reads are served by any replica, since every prefix of the log has each client's writes in
+    /// order.
     MonotonicWrites,
-    /// Reads are served by any replica, since a log prefix that has a write also has whatever was read before that write.
+    /// Reads are served by any replica, since a log prefix that has a write also has whatever was
+    /// read before that write.
     WritesFollowReads,
-    /// Reads are served by any replica that has an entry proposed at most `staleness` before the call.
+    /// Reads are served by any replica that has an entry proposed at most `staleness` before the
+    /// call.
     BoundedStaleness,
     /// Reads are served immediately by any replica.
     Eventual,
@@ -50,7 +56,8 @@ impl Level {
         Self::Eventual,
     ];
 
-    /// Returns the query for the history checker, or `None` for eventual consistency, which concerns replica state that a history does not show.
+    /// Returns the query for the history checker, or `None` for eventual consistency, which
+    /// concerns replica state that a history does not show.
     pub(super) fn question(self, staleness: Duration, work: Work) -> Option<Question> {
         let consistency = match self {
             Self::Linearizable => Consistency::Linearizable,

@@ -1,6 +1,9 @@
-//! The replicated state machine: commands of clients, translated for etcd's data model or for ZooKeeper's.
+//! The replicated state machine: commands of clients, translated for etcd's data model or for
+//! ZooKeeper's.
 //!
-//! A coordination recipe (a lock, queue or similar) works in one directory, whose items are ordered by create revision in etcd and by sequence number in ZooKeeper. The state machine has no clock; a leader ends a session by proposing [`Command::ExpireSession`].
+//! A coordination recipe (a lock, queue or similar) works in one directory, whose items are ordered
+//! by create revision in etcd and by sequence number in ZooKeeper. The state machine has no clock;
+//! a leader ends a session by proposing [`Command::ExpireSession`].
 
 use super::Style;
 use super::script::Op;
@@ -15,7 +18,8 @@ use switchyard_history::store::zookeeper::{self, Answer, Mode, ZooKeeper};
 
 /// The directory that recipes use. The configuration recipe stores its value at this path itself.
 const DIRECTORY: &str = "/recipe";
-/// A throwaway session ID. Every read of the ZooKeeper tree sets a watch, so reads that need none use this session, which is closed immediately.
+/// A throwaway session ID. Every read of the ZooKeeper tree sets a watch, so reads that need none
+/// use this session, which is closed immediately.
 const UNWATCHED: usize = usize::MAX;
 
 /// An etcd lease or a ZooKeeper session, which also identifies the client's watch.
@@ -33,11 +37,13 @@ pub(super) enum Command {
     OpenSession(Session),
     RenewSession(Session),
     CloseSession(Session),
-    /// Deletes the first item, whichever session owns it, and closes the session. Used by the injected bug `release_any`.
+    /// Deletes the first item, whichever session owns it, and closes the session. Used by the
+    /// injected bug `release_any`.
     Unlock(Session),
     /// Closes the session, unless it was renewed after the renewal with this number.
     ExpireSession(Session, u64),
-    /// Adds an item unless one with this name exists, so that retrying is safe. An item with an `owner` is deleted when that session ends.
+    /// Adds an item unless one with this name exists, so that retrying is safe. An item with an
+    /// `owner` is deleted when that session ends.
     Create {
         name: String,
         value: u32,
@@ -78,7 +84,8 @@ pub(super) struct StateMachine {
     /// The open sessions, each with the number of its last renewal.
     pub sessions: BTreeMap<Session, u64>,
     renewals: u64,
-    /// The time at which the last entry was proposed. Every write that was answered before then has been applied.
+    /// The time at which the last entry was proposed. Every write that was answered before then has
+    /// been applied.
     pub closed_timestamp: Time,
 }
 

@@ -1,6 +1,8 @@
 //! Serialises a recipe's `mistake` key, which injects a bug.
 //!
-//! [`Recipe`] is public API and cannot gain fields. Only a lock has a `mistake`, and a lock ignores `permits`, so the bug is encoded as an otherwise invalid value of `permits`. In files it is a separate key.
+//! [`Recipe`] is public API and cannot gain fields. Only a lock has a `mistake`, and a lock ignores
+//! `permits`, so the bug is encoded as an otherwise invalid value of `permits`. In files it is a
+//! separate key.
 
 use super::settings::{is_millis, is_number};
 use super::{Kind, Recipe, Style};
@@ -11,7 +13,8 @@ use switchyard_scenario::is_default;
 const RELEASE_ANY: u32 = u32::MAX;
 
 impl Recipe {
-    /// Returns whether `mistake: release_any` is set: a client releases the lock without checking that it is still the holder.
+    /// Returns whether `mistake: release_any` is set: a client releases the lock without checking
+    /// that it is still the holder.
     pub fn releases_any(&self) -> bool {
         self.permits == RELEASE_ANY
     }

@@ -1,4 +1,5 @@
-//! The links and packets of a store simulation. A cut link loses the messages sent during the cut, except on ordered connections, which hold them back.
+//! The links and packets of a store simulation. A cut link loses the messages sent during the cut,
+//! except on ordered connections, which hold them back.
 
 use super::call::ReadTarget;
 use super::host::Message;
@@ -21,7 +22,8 @@ pub(super) struct Link {
 
 #[derive(Clone)]
 pub(super) enum Packet {
-    /// A quorum client's request for a key's versions. In all packets, `op` is the operation's index in the history.
+    /// A quorum client's request for a key's versions. In all packets, `op` is the operation's
+    /// index in the history.
     Query {
         op: usize,
         key: String,
@@ -30,7 +32,8 @@ pub(super) enum Packet {
         op: usize,
         versions: Vec<Version>,
     },
-    /// A request to store versions. `op` is `None` for a read repair. In a hinted write, `home` is the replica that the receiver substitutes for.
+    /// A request to store versions. `op` is `None` for a read repair. In a hinted write, `home` is
+    /// the replica that the receiver substitutes for.
     Put {
         op: Option<usize>,
         key: String,
@@ -48,7 +51,8 @@ pub(super) enum Packet {
         key: String,
         versions: Vec<Version>,
     },
-    /// A message of the consensus protocol. It is background traffic if a heartbeat or a periodic command caused it.
+    /// A message of the consensus protocol. It is background traffic if a heartbeat or a periodic
+    /// command caused it.
     Peer {
         message: Message,
         is_background: bool,
@@ -180,7 +184,8 @@ impl Sim<'_> {
                 self.on_resource_reply(to, op, Some(is_accepted))
             }
         }
-        // Draw a background message after all if it had a visible effect, as when a heartbeat announces a commit.
+        // Draw a background message after all if it had a visible effect, as when a heartbeat
+        // announces a commit.
         let had_visible_effect = is_background && self.journal.marks.len() > marks_before;
         if let Some(message_index) = if had_visible_effect {
             self.journal.record_message((from, to), sent, label)

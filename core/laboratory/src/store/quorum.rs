@@ -1,8 +1,9 @@
 //! Replication without a leader (DeCandia et al., *Dynamo*, 2007), coordinated by the client.
 //!
-//! A key lives on the first `n` nodes of its preference list, its home replicas. A write goes to all of them and waits for `w`; a read
-//! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and
-//! Dolev 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
+//! A key lives on the first `n` nodes of its preference list, its home replicas. A write goes to
+//! all of them and waits for `w`; a read waits for `r` and returns the newest. With `write_back`
+//! both have two phases, query and store (Attiya, Bar-Noy and Dolev 1995), and `r + w > n` then
+//! makes the register linearizable. Anti-entropy and deletes are left out.
 
 use super::machine::int;
 use super::network::Packet;
@@ -22,9 +23,11 @@ const HANDOFF_INTERVAL: Duration = Duration::from_millis(100);
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Version {
     pub value: u32,
-    /// The client's clock (or a counter, with write-back), followed by the write's index in the history to break ties.
+    /// The client's clock (or a counter, with write-back), followed by the write's index in the
+    /// history to break ties.
     pub stamp: (u64, usize),
-    /// The writes that the writing client knew of, with one entry per client. Only `Versions::Vectors` uses it to resolve conflicts.
+    /// The writes that the writing client knew of, with one entry per client. Only
+    /// `Versions::Vectors` uses it to resolve conflicts.
     pub vector_clock: Arc<Clock>,
 }
 
@@ -35,7 +38,8 @@ pub(super) type Siblings = Vec<Version>;
 pub(super) struct QuorumState {
     /// The stored versions, by node and key. Like the hints, they survive a crash.
     pub data: Vec<BTreeMap<String, Siblings>>,
-    /// The hinted writes that each node holds, by the home replica's lane (participant index) and the key.
+    /// The hinted writes that each node holds, by the home replica's lane (participant index) and
+    /// the key.
     pub hints: Vec<BTreeMap<(usize, String), Siblings>>,
     /// The vector clock of everything that a client has read and written, by client and key.
     contexts: BTreeMap<(usize, String), Clock>,
@@ -75,7 +79,8 @@ impl<'a> Sim<'a> {
         self.store.quorum.as_ref().expect("only a store with quorums sends their messages")
     }
 
-    /// Returns the lanes of all nodes in ring order, starting at the position of `key`. The key `x` starts at n1.
+    /// Returns the lanes of all nodes in ring order, starting at the position of `key`. The key `x`
+    /// starts at n1.
     pub fn preference_list(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
         let first = self.first_node();
         let ring = self.quorum().ring_size();
@@ -188,7 +193,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Sends the request to the next nodes of the preference list, in place of the replicas that have not replied (sloppy quorum).
+    /// Sends the request to the next nodes of the preference list, in place of the replicas that
+    /// have not replied (sloppy quorum).
     pub fn on_quorum_timeout(&mut self, client: usize, op: usize) {
         let round = &self.quorum_state.rounds[op];
         let preferred: Vec<_> = self.preference_list(&round.key).collect();
@@ -313,7 +319,8 @@ impl<'a> Sim<'a> {
     }
 }
 
-/// Adds the `versions` that nothing in `stored` supersedes, and removes those that they supersede. Returns whether `stored` changed.
+/// Adds the `versions` that nothing in `stored` supersedes, and removes those that they supersede.
+/// Returns whether `stored` changed.
 pub(super) fn merge(stored: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
     let replaces = |new: &Version, old: &Version| match rule {
         Versions::LastWriterWins => new.stamp >= old.stamp,

@@ -1,6 +1,10 @@
-//! Coordination recipes: programs that clients run against the store. This module has the barrier, the queue and the configuration; the lock, the election and the semaphore are in [`super::wait_queue`].
+//! Coordination recipes: programs that clients run against the store. This module has the barrier,
+//! the queue and the configuration; the lock, the election and the semaphore are in
+//! [`super::wait_queue`].
 //!
-//! A waiting client has set a watch. A notification can be lost when a link or a leader fails, so the client also polls after `ttl`, as a real one does when it reconnects. Idempotent calls are retried after a timeout.
+//! A waiting client has set a watch. A notification can be lost when a link or a leader fails, so
+//! the client also polls after `ttl`, as a real one does when it reconnects. Idempotent calls are
+//! retried after a timeout.
 
 use super::call::Call;
 use super::machine::{Command, Item, Reply, Session, int};
@@ -51,7 +55,8 @@ pub(super) struct RecipeClient {
     pub since: Time,
     /// The earliest time at which the lease can expire: `ttl` after the last renewal was sent.
     pub lease_expiry: Time,
-    /// The client's fencing token, the item that it is dequeuing, or its configuration version, depending on the recipe.
+    /// The client's fencing token, the item that it is dequeuing, or its configuration version,
+    /// depending on the recipe.
     pub value: u32,
     /// Whether a watch has fired since the last poll.
     is_notified: bool,
@@ -172,7 +177,8 @@ impl<'a> Sim<'a> {
                 self.open_op(client, "read", "config", Action::Read);
                 Command::FetchConfig(session)
             }
-            // These clients watch only the item before their own, so that a release wakes one client.
+            // These clients watch only the item before their own, so that a release wakes one
+            // client.
             Kind::Lock | Kind::Election => Command::List(None),
             Kind::Semaphore | Kind::Barrier | Kind::Queue => Command::List(Some(session)),
         };
@@ -237,7 +243,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Lets the client pass the barrier if all clients have arrived. Items are never deleted, and a client adds its next one only after passing, so the item count shows this.
+    /// Lets the client pass the barrier if all clients have arrived. Items are never deleted, and a
+    /// client adds its next one only after passing, so the item count shows this.
     fn at_barrier(&mut self, client: usize, items: &[Item]) {
         let round = self.recipe_clients[client].session.number;
         let since = self.recipe_clients[client].since;

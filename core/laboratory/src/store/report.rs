@@ -1,4 +1,5 @@
-//! Evaluates a finished store run: finds lost writes, compares the replicas, and builds the recording with its summary sentences (`facts`).
+//! Evaluates a finished store run: finds lost writes, compares the replicas, and builds the
+//! recording with its summary sentences (`facts`).
 
 use super::condition::{Condition, VERDICT_WORK_MAX};
 use super::journal::DRAWN_MAX;
@@ -50,7 +51,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns the checker query for a store that guarantees only eventual consistency. The check passes if the replicas have converged.
+    /// Returns the checker query for a store that guarantees only eventual consistency. The check
+    /// passes if the replicas have converged.
     fn eventual_question(&self) -> Option<Question> {
         let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
         let question = Question {
@@ -61,7 +63,9 @@ impl Sim<'_> {
         (self.store.promised() == Level::Eventual).then_some(question)
     }
 
-    /// Returns whether all replicas of each key are equal. Returns `None` unless the run has settled with every fault repaired, since eventual consistency guarantees nothing before that.
+    /// Returns whether all replicas of each key are equal. Returns `None` unless the run has
+    /// settled with every fault repaired, since eventual consistency guarantees nothing before
+    /// that.
     pub fn converged(&self) -> Option<bool> {
         if !self.has_healed() {
             return None;
@@ -75,7 +79,8 @@ impl Sim<'_> {
         }))
     }
 
-    /// Returns the acknowledged writes that were superseded by a write which completed before they began, or that were dropped from the log.
+    /// Returns the acknowledged writes that were superseded by a write which completed before they
+    /// began, or that were dropped from the log.
     pub fn lost_writes(&self) -> Vec<&Operation> {
         let entries = &self.journal.operations;
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
@@ -94,7 +99,8 @@ impl Sim<'_> {
         self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.stamp.1]).collect()
     }
 
-    /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the last leader's log.
+    /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the
+    /// last leader's log.
     fn lost_from_log(&self) -> Vec<&Operation> {
         let end = self
             .current_leader()
@@ -255,7 +261,8 @@ impl Sim<'_> {
         facts
     }
 
-    /// Returns observations about the history beyond whether it meets the guaranteed consistency level.
+    /// Returns observations about the history beyond whether it meets the guaranteed consistency
+    /// level.
     fn verdict_facts(&self) -> Vec<Text> {
         let (Some(history), guaranteed) = (self.history(), self.store.promised()) else {
             return Vec::new();

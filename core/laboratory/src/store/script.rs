@@ -28,7 +28,8 @@ pub struct Step {
     /// Reads and writes several keys at once.
     #[serde(default, skip_serializing_if = "is_default")]
     pub transaction: Option<Transaction>,
-    /// The replica that serves a read which need not be linearizable. A random one is chosen by default.
+    /// The replica that serves a read which need not be linearizable. A random one is chosen by
+    /// default.
     #[serde(default, skip_serializing_if = "is_default")]
     pub via: Option<String>,
     /// The consistency level of this read.
@@ -46,7 +47,8 @@ pub struct Step {
     /// Resumes a paused node or client.
     #[serde(default, skip_serializing_if = "is_default")]
     pub resume: Option<String>,
-    /// Cuts the links between different groups. A participant that is in no group keeps all its links.
+    /// Cuts the links between different groups. A participant that is in no group keeps all its
+    /// links.
     #[serde(default, skip_serializing_if = "is_default")]
     pub partition: Option<Vec<Vec<String>>>,
     /// Cuts every link of one node or client, both ways.

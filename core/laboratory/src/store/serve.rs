@@ -1,4 +1,5 @@
-//! The server side of a store node: proposals, reads that wait for a revision, and lease expiry. `lane` is the node's index among all participants.
+//! The server side of a store node: proposals, reads that wait for a revision, and lease expiry.
+//! `lane` is the node's index among all participants.
 
 use super::call::ReadTarget;
 use super::host::Proposal;
@@ -22,7 +23,8 @@ pub(super) struct AcceptedCall {
     is_background: bool,
     /// The key of a read.
     key: Option<String>,
-    /// The log index, revision and closed timestamp that the node must reach before answering a read. `None` until the protocol provides the read index.
+    /// The log index, revision and closed timestamp that the node must reach before answering a
+    /// read. `None` until the protocol provides the read index.
     ready: Option<(Index, i64, Time)>,
 }
 
@@ -138,7 +140,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Starts the lease timers on a new leader. It does not know when sessions were renewed, so each gets its full TTL, as in etcd.
+    /// Starts the lease timers on a new leader. It does not know when sessions were renewed, so
+    /// each gets its full TTL, as in etcd.
     pub fn start_leading(&mut self, lane: usize) {
         let sessions: Vec<_> = self.node(lane).machine.sessions.keys().copied().collect();
         sessions.into_iter().for_each(|session| self.watch_lease(lane, session));
@@ -152,7 +155,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Makes the leader append a timestamp to the log, so that a replica knows how stale it is even when no client writes.
+    /// Makes the leader append a timestamp to the log, so that a replica knows how stale it is even
+    /// when no client writes.
     pub fn on_tick(&mut self, lane: usize) {
         self.schedule_after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
         if self.is_leader(lane) {
@@ -190,7 +194,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Records a violation if a different entry was already applied at `index`. This can happen if the protocol has an injected bug or has lost its log.
+    /// Records a violation if a different entry was already applied at `index`. This can happen if
+    /// the protocol has an injected bug or has lost its log.
     fn compare_with_chosen(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
         let chosen = self.chosen_entries.entry(index).or_insert_with(|| proposal.cloned());
         if chosen.as_ref() == proposal {

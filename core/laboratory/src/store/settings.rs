@@ -76,10 +76,12 @@ pub struct Quorum {
     /// Whether stale replicas are sent the newest version after a read completes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub read_repair: bool,
-    /// Whether a read stores its result at `w` replicas before returning, and a write first queries `r` replicas for the highest version.
+    /// Whether a read stores its result at `w` replicas before returning, and a write first queries
+    /// `r` replicas for the highest version.
     #[serde(default, skip_serializing_if = "is_default")]
     pub write_back: bool,
-    /// Whether other nodes substitute for unresponsive replicas and hand the writes over later (hinted handoff).
+    /// Whether other nodes substitute for unresponsive replicas and hand the writes over later
+    /// (hinted handoff).
     #[serde(default, skip_serializing_if = "is_default")]
     pub sloppy: bool,
     /// The rule that reconciles two versions of a key.
@@ -117,7 +119,8 @@ pub struct Recipe {
     pub hold: Duration,
     /// The number of clients that a semaphore admits.
     pub permits: u32,
-    /// Whether the resource that a lock protects refuses a token below the highest that it has seen.
+    /// Whether the resource that a lock protects refuses a token below the highest that it has
+    /// seen.
     pub fencing: bool,
     /// Whether a leader or permit holder stops once its lease may have expired by its own clock.
     pub step_down: bool,

@@ -1,6 +1,8 @@
 //! Shrinking a counterexample: delta debugging over the steps of the script.
 //!
-//! Random operations are first turned into script steps. When no step can be removed under the same seed, the script without that step is tried with other seeds, since random delays can often have the same effect as a fault.
+//! Random operations are first turned into script steps. When no step can be removed under the same
+//! seed, the script without that step is tried with other seeds, since random delays can often have
+//! the same effect as a fault.
 
 use super::condition::Condition;
 use super::sim::Sim;
@@ -10,7 +12,8 @@ use switchyard_base::clock::Time;
 use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
 
-/// The total budget for shrinking, in the units of [`Sim::cost`]. Once it is spent, the smallest counterexample so far is the result.
+/// The total budget for shrinking, in the units of [`Sim::cost`]. Once it is spent, the smallest
+/// counterexample so far is the result.
 const BUDGET: u64 = 1_000_000;
 /// The budget for trying other seeds on a script with one step removed.
 const STEP_BUDGET: u64 = 4_000;
@@ -40,7 +43,8 @@ impl Shrinker {
         }
     }
 
-    /// Adopts `candidate` if it is valid and the condition holds in its run. Returns whether it was adopted.
+    /// Adopts `candidate` if it is valid and the condition holds in its run. Returns whether it was
+    /// adopted.
     fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
         self.cost_spent += 1;
         if self.cost_spent >= BUDGET || candidate.check().is_err() {
@@ -90,7 +94,8 @@ impl Shrinker {
         let steps = self.store.script.len();
         let mut faultless = self.store.clone();
         faultless.script.retain(|step| step.client.is_some());
-        // Quorums have no timer that a fault must outlast, so slow messages can nearly always replace the fault.
+        // Quorums have no timer that a fault must outlast, so slow messages can nearly always
+        // replace the fault.
         let budget = if self.store.quorum.is_some() { BUDGET } else { FAULTS_BUDGET };
         steps <= RESEEDED_STEPS_MAX
             && ((0..steps).any(|index| self.reseed(&self.without(index), STEP_BUDGET))
@@ -109,7 +114,8 @@ impl Shrinker {
         false
     }
 
-    /// Tries to remove one client, half the random operations, or half the rounds of a recipe. Returns whether any attempt succeeded.
+    /// Tries to remove one client, half the random operations, or half the rounds of a recipe.
+    /// Returns whether any attempt succeeded.
     fn reduce_a_count(&mut self) -> bool {
         let changes: [fn(&mut Store); 3] = [
             |store| store.clients.count -= 1,
@@ -124,8 +130,9 @@ impl Shrinker {
     }
 }
 
-/// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd
-/// one scatters the steps over at most 128 ms, in any order and among any clients.
+/// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4
+/// … 2,048 ms; an odd one scatters the steps over at most 128 ms, in any order and among any
+/// clients.
 fn close_gaps(store: &Store, seed: u64) -> Store {
     let mut compacted = store.clone();
     let mut rng = Rng::stream(seed, "gaps");

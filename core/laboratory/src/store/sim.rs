@@ -1,6 +1,10 @@
-//! The event loop of a store simulation. A [`Sim`] can be cloned at any time, and a clone with another seed continues differently.
+//! The event loop of a store simulation. A [`Sim`] can be cloned at any time, and a clone with
+//! another seed continues differently.
 //!
-//! Each participant has an index, called its lane: first the clients, then the nodes, then the resource that a lock protects. At equal times, faults come first, then messages and timers, then client calls in client order. A random operation therefore runs identically once it is turned into a script step.
+//! Each participant has an index, called its lane: first the clients, then the nodes, then the
+//! resource that a lock protects. At equal times, faults come first, then messages and timers, then
+//! client calls in client order. A random operation therefore runs identically once it is turned
+//! into a script step.
 
 use super::call::Call;
 use super::host::{Node, Proposal};
@@ -20,7 +24,8 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{Alarm, AnyTimer, Index, Named as _, Plan};
 use switchyard_history::store::lock::Resource;
 
-/// A run is cut off after this much work: a unit for each event, and for each item that an event copies.
+/// A run is cut off after this much work: a unit for each event, and for each item that an event
+/// copies.
 const WORK_MAX: u64 = 120_000;
 /// A run is cut off when the history has this many operations.
 const HISTORY_MAX: usize = 2_000;
@@ -270,7 +275,8 @@ impl<'a> Sim<'a> {
         self.events.push(self.now + delay, DEFAULT_RANK, lane, event);
     }
 
-    /// Returns the random stream for `purpose` and `subject` (a lane or a link) in the current millisecond.
+    /// Returns the random stream for `purpose` and `subject` (a lane or a link) in the current
+    /// millisecond.
     pub fn rng_for(&self, purpose: DrawPurpose, subject: usize) -> Rng {
         Rng::at(self.seed, [(purpose as u64) << 32 | subject as u64, self.now.0 / 1_000])
     }

@@ -52,7 +52,8 @@ fn verdict_under(recording: &Recording, consistency: &str) -> Holds {
     judge(history, &question).unwrap().holds
 }
 
-/// Returns the results of the operations called `name`, in call order, with `?` for an unanswered one.
+/// Returns the results of the operations called `name`, in call order, with `?` for an unanswered
+/// one.
 fn answers(recording: &Recording, name: &str) -> Vec<String> {
     let named = recording
         .history

@@ -1,12 +1,17 @@
-//! The lock, election and semaphore recipes. Clients wait in a queue of items, each of which is deleted when its lease ends.
+//! The lock, election and semaphore recipes. Clients wait in a queue of items, each of which is
+//! deleted when its lease ends.
 //!
 //! 1. Open a session, and renew it three times in each `ttl`.
-//! 2. Create an item that the session owns. Its create revision, or its sequence number, is the fencing token.
+//! 2. Create an item that the session owns. Its create revision, or its sequence number, is the
+//!    fencing token.
 //! 3. List the items. The first holds the lock or leads; the first `permits` hold a semaphore.
 //! 4. Otherwise watch the item before, or for a semaphore all of them, and go back to 3.
 //! 5. Work for `hold`; under a lock, write to the resource; close the session.
 //!
-//! The holder of a lock does not check its lease before it writes: a pause between the check and the write would defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the injected bug `release_any`, step 5 deletes the first item, like a `DEL` of a Redis lock that does not compare the owner.
+//! The holder of a lock does not check its lease before it writes: a pause between the check and
+//! the write would defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the
+//! injected bug `release_any`, step 5 deletes the first item, like a `DEL` of a Redis lock that
+//! does not compare the owner.
 
 use super::Kind;
 use super::call::Call;
@@ -236,7 +241,8 @@ impl Sim<'_> {
                 Event::ClientTimer(ClientTimer::LeaseExpiry, session),
             );
         }
-        // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
+        // A lock's holder does not step down, so it is expected to overlap with the next once its
+        // lease is over.
         let ends_with_lease = self.steps_down() || kind == Kind::Lock;
         let holders =
             self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(state, _)| {

@@ -1,4 +1,5 @@
-//! Clients that read and write: the choice of their next operation, and the session state that their guarantees need.
+//! Clients that read and write: the choice of their next operation, and the session state that
+//! their guarantees need.
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;
@@ -44,7 +45,8 @@ impl Sim<'_> {
             }
     }
 
-    /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk script has readable times.
+    /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk
+    /// script has readable times.
     pub fn think_end(&self, client: usize) -> Time {
         let end =
             self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
@@ -100,7 +102,8 @@ impl Sim<'_> {
         self.think(client);
     }
 
-    /// Drops a crashed client's pending operations. Its session state survives, as if it were on disk.
+    /// Drops a crashed client's pending operations. Its session state survives, as if it were on
+    /// disk.
     pub fn crash_client(&mut self, client: usize) {
         self.calls.retain(|_, call| call.client != client);
         let state = &mut self.clients[client];
@@ -207,7 +210,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Returns the state that a replica must reach before it answers a read, or `None` if only the leader may answer.
+    /// Returns the state that a replica must reach before it answers a read, or `None` if only the
+    /// leader may answer.
     fn read_target(&self, client: usize, level: Level) -> Option<ReadTarget> {
         let state = &self.clients[client];
         let (revision, closed) = match level {
@@ -229,7 +233,8 @@ impl Sim<'_> {
     }
 }
 
-/// Converts `op` to a transaction, since a history with transactions may contain nothing else. `result` holds the values read and whether the writes took effect.
+/// Converts `op` to a transaction, since a history with transactions may contain nothing else.
+/// `result` holds the values read and whether the writes took effect.
 fn as_transaction(op: &Op, result: Option<(&[u32], bool)>) -> Action {
     let value = |index: usize| {
         result.and_then(|(values, _)| values.get(index)).map_or(Value::Nil, |value| int(*value))

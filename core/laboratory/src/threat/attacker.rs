@@ -1,6 +1,9 @@
-//! The simulated attacker: what it observes, and how it carries out attacks. A lane is the index of a client or node.
+//! The simulated attacker: what it observes, and how it carries out attacks. A lane is the index of
+//! a client or node.
 //!
-//! The attacker does not know which defences are enabled. It attaches the best credential and signature that it can derive, and sends within a session whose key it has, or else in the clear. If the message is refused as not encrypted, it opens a session.
+//! The attacker does not know which defences are enabled. It attaches the best credential and
+//! signature that it can derive, and sends within a session whose key it has, or else in the clear.
+//! If the message is refused as not encrypted, it opens a session.
 
 use super::channel::encrypt_record;
 use super::envelope::{Body, Command, Credential, Refusal, SignedMessage};
@@ -124,7 +127,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Lets the attacker observe a packet sent by the cluster. Returns whether the attacker intercepts it.
+    /// Lets the attacker observe a packet sent by the cluster. Returns whether the attacker
+    /// intercepts it.
     pub fn tap(&mut self, packet: &Packet) -> bool {
         let ends = [packet.from, packet.to];
         let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
@@ -161,7 +165,8 @@ impl Sim<'_> {
         is_intercepted
     }
 
-    /// Handles a packet that reaches the attacker: either an intercepted one, or the reply to its own `Hello`.
+    /// Handles a packet that reaches the attacker: either an intercepted one, or the reply to its
+    /// own `Hello`.
     pub fn on_intercepted(&mut self, packet: &Packet) {
         if let Origin::AttackStep(attack_step) = packet.origin {
             self.learn(packet.term.clone());
@@ -176,7 +181,8 @@ impl Sim<'_> {
         self.attacker_state.attack_steps[attack_step].outcome = AttackOutcome::Succeeded;
     }
 
-    /// Handles the refusal of an attack. Returns true if the refusal is final, and false if the attacker retries with a handshake.
+    /// Handles the refusal of an attack. Returns true if the refusal is final, and false if the
+    /// attacker retries with a handshake.
     pub fn on_attack_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
         let AttackStep { outcome, forgery, .. } =
             &mut self.attacker_state.attack_steps[attack_step];
@@ -197,7 +203,8 @@ impl Sim<'_> {
         false
     }
 
-    /// Returns the sender, receiver and body of the forgery that should replace `packet`, if the attacker can read it and wants to replace it.
+    /// Returns the sender, receiver and body of the forgery that should replace `packet`, if the
+    /// attacker can read it and wants to replace it.
     fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
         let from = packet.from;
         let to = packet.to;
@@ -290,7 +297,8 @@ impl Sim<'_> {
         self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(attack_step) });
     }
 
-    /// Wraps `content` with the latest known credential of `from`, preferring one whose private key is known.
+    /// Wraps `content` with the latest known credential of `from`, preferring one whose private key
+    /// is known.
     fn best_envelope(&mut self, [from, to]: [usize; 2], content: Term) -> Term {
         if self.is_captured(from) {
             self.take_key(from);
@@ -309,7 +317,8 @@ impl Sim<'_> {
         SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
     }
 
-    /// Transmits a packet for the attacker. All of its packets pass through here, which asserts that they are derivable.
+    /// Transmits a packet for the attacker. All of its packets pass through here, which asserts
+    /// that they are derivable.
     fn inject(&mut self, packet: Packet) {
         assert!(
             self.attacker_state.knowledge.can_derive(&packet.term),

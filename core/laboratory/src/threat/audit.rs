@@ -1,6 +1,8 @@
 //! A control node's log of the commands that took effect.
 //!
-//! In a hash chain, each entry is stored with the hash of the entry and the previous hash. Hashes need no key, so an attacker can recompute them; an edit is detected only because the auditor keeps the latest hash elsewhere.
+//! In a hash chain, each entry is stored with the hash of the entry and the previous hash. Hashes
+//! need no key, so an attacker can recompute them; an edit is detected only because the auditor
+//! keeps the latest hash elsewhere.
 
 use super::term::Term;
 
@@ -24,7 +26,8 @@ impl AuditLog {
         self.written += 1;
     }
 
-    /// Removes the one-based `entry` and recomputes the stored hashes. Returns false if there is no such entry.
+    /// Removes the one-based `entry` and recomputes the stored hashes. Returns false if there is no
+    /// such entry.
     pub fn erase(&mut self, entry: usize) -> bool {
         if !(1..=self.stored.len()).contains(&entry) {
             return false;
@@ -38,7 +41,8 @@ impl AuditLog {
         true
     }
 
-    /// Returns whether the log passes the audit: every stored hash is correct, and the last equals the auditor's.
+    /// Returns whether the log passes the audit: every stored hash is correct, and the last equals
+    /// the auditor's.
     pub fn verify(&self) -> bool {
         let last = self.stored.iter().try_fold(Term::Nothing, |previous, (entry, hash)| {
             Some(chain_hash(previous, entry))

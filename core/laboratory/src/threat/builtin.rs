@@ -11,7 +11,8 @@ macro_rules! builtin {
     };
 }
 
-/// The built-in attack scenarios. Each tuple holds the name, the file's contents, and the Chinese title and summary.
+/// The built-in attack scenarios. Each tuple holds the name, the file's contents, and the Chinese
+/// title and summary.
 pub const BUILTINS: &[(&str, &str, &str, &str)] = &[
     builtin!(
         "replayed-submit",

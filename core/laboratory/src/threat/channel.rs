@@ -1,8 +1,9 @@
-//! Channels between honest endpoints: handshakes, encrypted records and sender authentication. A lane is the index of a client or node.
+//! Channels between honest endpoints: handshakes, encrypted records and sender authentication. A
+//! lane is the index of a client or node.
 //!
-//! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public key, and `Welcome`
-//! the session's key encrypted for it, so a long-term key opens no recorded session. Encryption alone does not prove who
-//! is at the other end: certificates and tokens do.
+//! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public
+//! key, and `Welcome` the session's key encrypted for it, so a long-term key opens no recorded
+//! session. Encryption alone does not prove who is at the other end: certificates and tokens do.
 
 use super::Defence;
 use super::envelope::{Body, Credential, Refusal, SignedMessage};
@@ -87,7 +88,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Wraps `content` with the credential and signature that the enabled defences require of its sender.
+    /// Wraps `content` with the credential and signature that the enabled defences require of its
+    /// sender.
     fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has_defence(defence);
         let (attaches_credential, signs) = match Body::from_content(&content) {
@@ -112,7 +114,8 @@ impl Sim<'_> {
         .term()
     }
 
-    /// Returns a client's current token or a node's current certificate. Both are renewed after two thirds of their lifetime, but a certificate only if rotation is enabled.
+    /// Returns a client's current token or a node's current certificate. Both are renewed after two
+    /// thirds of their lifetime, but a certificate only if rotation is enabled.
     pub fn credential(&self, lane: usize) -> Credential {
         let is_client = lane < self.threat.clients.len();
         let lifetime = if is_client {
@@ -228,7 +231,8 @@ impl Sim<'_> {
         Ok(())
     }
 
-    /// Answers a `Hello` with a new session key. The reply goes to the actual sender, which may be the attacker.
+    /// Answers a `Hello` with a new session key. The reply goes to the actual sender, which may be
+    /// the attacker.
     fn on_hello(
         &mut self,
         &Packet { from: peer, to: lane, origin, .. }: &Packet,

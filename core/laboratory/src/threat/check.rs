@@ -1,4 +1,5 @@
-//! Validation of an attack scenario, and the bounds that keep a run short. A lane is the index of a client or node.
+//! Validation of an attack scenario, and the bounds that keep a run short. A lane is the index of a
+//! client or node.
 
 use super::script::ALL;
 use super::{Action, Attack, Threat};
@@ -20,7 +21,8 @@ impl Threat {
     /// Checks that the fields are consistent and within their bounds.
     ///
     /// # Errors
-    /// Returns an error if a field is invalid, with the path of the first such field and what was expected.
+    /// Returns an error if a field is invalid, with the path of the first such field and what was
+    /// expected.
     pub fn check(&self) -> Result<(), Problem> {
         check_range("until", self.until, MILLISECOND..=Duration::from_secs(3))?;
         check_range("latency", self.latency, MILLISECOND..=Duration::from_millis(25))?;

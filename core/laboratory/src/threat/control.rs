@@ -1,4 +1,5 @@
-//! The control nodes of an attack scenario: the Raft host, the failure detector, and the handling of authenticated messages. A lane is the index of a client or node.
+//! The control nodes of an attack scenario: the Raft host, the failure detector, and the handling
+//! of authenticated messages. A lane is the index of a client or node.
 //!
 //! A crashed node never returns, so nothing is written to a disk.
 
@@ -30,7 +31,8 @@ pub(super) struct Node {
 }
 
 impl Sim<'_> {
-    /// Starts the replicas. n1 campaigns at once, so that a short run does not begin with an election timeout.
+    /// Starts the replicas. n1 campaigns at once, so that a short run does not begin with an
+    /// election timeout.
     pub fn boot(&mut self) {
         let lanes = self.threat.control_lanes();
         let params = Params { check_quorum: true, ..Params::paper() };
@@ -59,7 +61,8 @@ impl Sim<'_> {
         });
     }
 
-    /// Returns the node that clients and workers send to: the running leader with the highest term, or n1 if there is none.
+    /// Returns the node that clients and workers send to: the running leader with the highest term,
+    /// or n1 if there is none.
     pub fn leader(&self) -> usize {
         let leaders = self.threat.control_lanes().filter(|lane| self.is_leader(*lane));
         leaders
@@ -130,7 +133,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Calls a handler of a node's replica. Any `AppendEntriesReply` that it sends is tagged with `reply_origin`.
+    /// Calls a handler of a node's replica. Any `AppendEntriesReply` that it sends is tagged with
+    /// `reply_origin`.
     pub fn call_handler(
         &mut self,
         lane: usize,
@@ -191,7 +195,8 @@ impl Sim<'_> {
                         }
                     }
                 }
-                // There is no disk and no snapshot, and `call_handler` reads roles from the replica.
+                // There is no disk and no snapshot, and `call_handler` reads roles from the
+                // replica.
                 Effect::Persist(_)
                 | Effect::Restore { .. }
                 | Effect::TakeSnapshot { .. }
@@ -202,7 +207,8 @@ impl Sim<'_> {
         }
     }
 
-    /// Applies a log entry at one replica. The first replica to apply it is a leader, and performs its side effects.
+    /// Applies a log entry at one replica. The first replica to apply it is a leader, and performs
+    /// its side effects.
     fn apply(&mut self, lane: usize, index: Index, entry: &LogEntry) {
         let threat = self.threat;
         let is_first = index > self.checker.applied;

@@ -1,6 +1,7 @@
 //! The protocol's messages as symbolic terms, and the reasons for which a receiver refuses one.
 //!
-//! A [`SignedMessage`] is a list of its content, a credential and a signature; the last two may be empty. The content is a [`Body`] followed by any attached keys and secrets.
+//! A [`SignedMessage`] is a list of its content, a credential and a signature; the last two may be
+//! empty. The content is a [`Body`] followed by any attached keys and secrets.
 
 use super::Action;
 use super::control::RaftMessage;
@@ -39,7 +40,8 @@ pub(super) struct SignedMessage {
     pub signature: Term,
 }
 
-/// A statement signed by the authority: a certificate if the subject is a public key, or a token if it is a nonce.
+/// A statement signed by the authority: a certificate if the subject is a public key, or a token if
+/// it is a nonce.
 pub(super) struct Credential {
     /// The index of the client or node that owns the credential.
     pub lane: usize,
@@ -64,7 +66,8 @@ pub(super) enum Refusal {
 }
 
 impl Body {
-    /// Converts the body to a content term, attaching the confidential inputs of the tasks that it mentions.
+    /// Converts the body to a content term, attaching the confidential inputs of the tasks that it
+    /// mentions.
     pub fn content(self) -> Term {
         let inputs: Vec<_> = match &self {
             Self::Command(command) | Self::Assign(_, command) => {
@@ -123,7 +126,8 @@ impl Command {
 }
 
 impl SignedMessage {
-    /// Signs `content` together with its receiver, so that the message cannot be reused on another link.
+    /// Signs `content` together with its receiver, so that the message cannot be reused on another
+    /// link.
     pub fn signature(key: Key, to: usize, content: &Term) -> Term {
         Term::signed(key, Term::pair(Term::Name(to), content.clone()))
     }

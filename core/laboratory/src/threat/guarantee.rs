@@ -1,4 +1,5 @@
-//! The checker of security and safety properties, which observes the whole run without taking part. A lane is the index of a client or node.
+//! The checker of security and safety properties, which observes the whole run without taking part.
+//! A lane is the index of a client or node.
 
 use super::control::RaftMessage;
 use super::envelope::{Command, Refusal};
@@ -7,7 +8,8 @@ use std::collections::BTreeMap;
 use switchyard_consensus::{Index, Protocol as _, Term, raft};
 use switchyard_diagram::{Severity, Text, ViolatedProperty, text};
 
-/// A checked property. The variants are ordered from most to least severe, and the most severe violation becomes the verdict.
+/// A checked property. The variants are ordered from most to least severe, and the most severe
+/// violation becomes the verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Guarantee {
     ElectionSafety,
@@ -68,7 +70,8 @@ impl Guarantee {
 }
 
 impl Sim<'_> {
-    /// Checks election safety for a new leader. A second leader in one term ends the run, since Raft's assumptions no longer hold.
+    /// Checks election safety for a new leader. A second leader in one term ends the run, since
+    /// Raft's assumptions no longer hold.
     pub fn on_elected(&mut self, lane: usize) {
         let term = self.nodes[&lane].raft.term();
         let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane)
@@ -94,7 +97,8 @@ impl Sim<'_> {
         self.end = self.now;
     }
 
-    /// Returns false, and ends the run, if `message` would make the node replace an entry that it knows to be committed.
+    /// Returns false, and ends the run, if `message` would make the node replace an entry that it
+    /// knows to be committed.
     pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
             message
@@ -201,7 +205,8 @@ impl Sim<'_> {
         );
     }
 
-    /// Checks a heartbeat that a leader has accepted. A full timeout after the worker's crash, no genuine heartbeat can still be in flight.
+    /// Checks a heartbeat that a leader has accepted. A full timeout after the worker's crash, no
+    /// genuine heartbeat can still be in flight.
     pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
         let is_long_dead =
             self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);

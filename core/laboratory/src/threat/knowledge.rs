@@ -1,8 +1,9 @@
 //! The attacker's knowledge: what it can derive from the terms that it has seen.
 //!
-//! Analysis takes terms apart: a pair gives both halves, a signature its content, a ciphertext its plaintext once the
-//! key is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and hashes from derivable parts, and
-//! signatures with a known private key. Names, numbers, message bodies and public keys are known from the start.
+//! Analysis takes terms apart: a pair gives both halves, a signature its content, a ciphertext its
+//! plaintext once the key is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and
+//! hashes from derivable parts, and signatures with a known private key. Names, numbers, message
+//! bodies and public keys are known from the start.
 
 #![expect(
     clippy::disallowed_types,

@@ -1,4 +1,5 @@
-//! The summary of an attack scenario's run: what the attacker knows and has done, and the effect of toggling each defence.
+//! The summary of an attack scenario's run: what the attacker knows and has done, and the effect of
+//! toggling each defence.
 
 use super::attacker::AttackOutcome;
 use super::channel::HandshakeCost;
@@ -109,7 +110,8 @@ impl Sim<'_> {
             .collect()
     }
 
-    /// Describes the properties that hold in only one of the two runs, or returns `None` if the runs agree.
+    /// Describes the properties that hold in only one of the two runs, or returns `None` if the
+    /// runs agree.
     fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
         let original_violations = &self.checker.violations;
         let toggled_violations = &other.checker.violations;

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 /// The payload of a Raft log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum LogEntry {
-    /// A client command. `attack_step` is the index of the attack that injected it, if any, and is used only for the report.
+    /// A client command. `attack_step` is the index of the attack that injected it, if any, and is
+    /// used only for the report.
     Command {
         command: Command,
         attack_step: Option<usize>,
@@ -102,7 +103,8 @@ impl Scheduler {
         }
     }
 
-    /// Assigns a waiting task to a free worker, and returns the worker, the task's number and its command.
+    /// Assigns a waiting task to a free worker, and returns the worker, the task's number and its
+    /// command.
     pub fn assign_next_task(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
         let is_free =
             |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));

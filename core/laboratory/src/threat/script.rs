@@ -62,16 +62,19 @@ pub struct Attacker {
     /// The attacker's capabilities on specific links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<Link>,
-    /// The clients and nodes that share a network with the attacker, which can read all their links.
+    /// The clients and nodes that share a network with the attacker, which can read all their
+    /// links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub neighbour_of: Vec<String>,
     /// The clients whose first token the attacker has.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_tokens: Vec<String>,
-    /// The clients and nodes whose first private key the attacker has. A node's key comes with its certificate.
+    /// The clients and nodes whose first private key the attacker has. A node's key comes with its
+    /// certificate.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stolen_keys: Vec<String>,
-    /// The compromised nodes. The attacker has all their keys, including later ones, and every capability on their links.
+    /// The compromised nodes. The attacker has all their keys, including later ones, and every
+    /// capability on their links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub captured: Vec<String>,
     /// The scripted attacks.
@@ -123,7 +126,8 @@ pub struct Attempt {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Attack {
-    /// Resends the last message, other than a handshake, that the attacker read from this client or node.
+    /// Resends the last message, other than a handshake, that the attacker read from this client or
+    /// node.
     Replay(String),
     /// Sends a command under a client's name.
     Forge {
@@ -132,7 +136,8 @@ pub enum Attack {
         /// The command.
         command: Action,
     },
-    /// Drops a client's next command, if the attacker can read it, and sends another under the same sequence number.
+    /// Drops a client's next command, if the attacker can read it, and sends another under the same
+    /// sequence number.
     Alter {
         /// The client.
         of: String,
@@ -150,7 +155,8 @@ pub enum Attack {
     },
     /// Impersonates this control node from now on, granting every vote request sent to it.
     VoteTwice(String),
-    /// Removes an entry from the audit log of a captured control node, and computes the hashes anew.
+    /// Removes an entry from the audit log of a captured control node, and computes the hashes
+    /// anew.
     Erase {
         /// The control node.
         of: String,

@@ -1,4 +1,5 @@
-//! The event loop, network, clients and workers of an attack scenario. A lane is the index of a client, a node or the attacker.
+//! The event loop, network, clients and workers of an attack scenario. A lane is the index of a
+//! client, a node or the attacker.
 
 use super::attacker::AttackerState;
 use super::channel::{Endpoint, HandshakeCost};
@@ -39,7 +40,8 @@ pub(super) struct Sim<'a> {
     pub attacker_state: AttackerState,
     pub checker: Checker,
     pub handshake_cost: HandshakeCost,
-    /// The refusal reasons that each receiver has used, so that repeated refusals of honest messages are marked only once.
+    /// The refusal reasons that each receiver has used, so that repeated refusals of honest
+    /// messages are marked only once.
     pub refusals: BTreeSet<(usize, Refusal)>,
     pub recording: Recording,
 }
@@ -197,7 +199,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Starts `task` on `worker`, replacing any running task: a worker obeys the last control node that it heard from.
+    /// Starts `task` on `worker`, replacing any running task: a worker obeys the last control node
+    /// that it heard from.
     pub fn on_assign(&mut self, worker: usize, task: u32, command: &Command) {
         let Action::Submit { work: Duration(work), .. } = command.action else { return };
         self.stop_task(worker);
@@ -223,7 +226,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Sends a packet between two lanes. The attacker may read or intercept packets between honest participants.
+    /// Sends a packet between two lanes. The attacker may read or intercept packets between honest
+    /// participants.
     pub fn transmit(&mut self, [from, to]: [usize; 2], packet: Packet) {
         let message_index =
             (packet.origin != Origin::Background).then_some(self.recording.messages.len());
@@ -232,7 +236,8 @@ impl<'a> Sim<'a> {
             let label = packet.label.clone();
             self.recording.messages.push(Message { from, to, sent, arrived: None, label });
         }
-        // Each link has a fixed random delay, so it preserves message order and does not depend on the enabled defences.
+        // Each link has a fixed random delay, so it preserves message order and does not depend on
+        // the enabled defences.
         let min_delay = self.threat.latency.0;
         let delay =
             min_delay + Rng::at(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);

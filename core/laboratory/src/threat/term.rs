@@ -1,4 +1,5 @@
-//! Symbolic messages. Terms are equal only if they are built alike: hashes never collide, and keys are never guessed.
+//! Symbolic messages. Terms are equal only if they are built alike: hashes never collide, and keys
+//! are never guessed.
 
 use super::envelope::Body;
 use std::rc::Rc;
@@ -16,7 +17,8 @@ pub(super) enum Term {
     PrivateKey(Key),
     Nonce(Nonce),
     Pair(Rc<Term>, Rc<Term>),
-    /// A key and a plaintext. A public key's ciphertext opens with the private key, any other with the same key.
+    /// A key and a plaintext. A public key's ciphertext opens with the private key, any other with
+    /// the same key.
     Encrypted(Rc<Term>, Rc<Term>),
     /// A signature, which does not hide what is signed.
     Signed(Key, Rc<Term>),

@@ -1,4 +1,5 @@
-//! Validates the nodes' replies. As in Maelstrom, the schemas are closed: an extra field makes a reply malformed.
+//! Validates the nodes' replies. As in Maelstrom, the schemas are closed: an extra field makes a
+//! reply malformed.
 
 use serde_json::Value;
 use switchyard_base::hint::short;
@@ -72,7 +73,8 @@ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result
     }
 }
 
-/// Quotes the integers beyond 64 bits in a line of JSON. Otherwise they would be parsed as floats, and distinct IDs could become equal.
+/// Quotes the integers beyond 64 bits in a line of JSON. Otherwise they would be parsed as floats,
+/// and distinct IDs could become equal.
 pub(super) fn quote_long_integers(line: &str) -> String {
     let mut quoted = String::new();
     let mut is_in_string = false;

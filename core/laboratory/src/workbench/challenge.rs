@@ -102,7 +102,8 @@ fn isolation_test(model: &str, nodes: usize) -> Test {
     test
 }
 
-/// Returns two broadcast tests: one without faults, which must meet the thresholds, and one with partitions, which only has to be valid.
+/// Returns two broadcast tests: one without faults, which must meet the thresholds, and one with
+/// partitions, which only has to be valid.
 fn efficiency_tests(messages_per_operation: u64, median_ms: u64, maximum_ms: u64) -> Vec<Test> {
     let test =
         Test { latency: Duration::from_millis(100), ..base_test(Workload::Broadcast, 25, 100) };

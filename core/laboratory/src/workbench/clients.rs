@@ -1,6 +1,8 @@
-//! The workbench's clients. Each operation becomes a request, and its reply or timeout becomes an entry in the history.
+//! The workbench's clients. Each operation becomes a request, and its reply or timeout becomes an
+//! entry in the history.
 //!
-//! As in Jepsen, a worker issues one operation at a time and never retries. After an unknown outcome it continues as a new logical process, since the old operation may still take effect.
+//! As in Jepsen, a worker issues one operation at a time and never retries. After an unknown
+//! outcome it continues as a new logical process, since the old operation may still take effect.
 
 use super::generator::{Call, Operation};
 use super::host::{Event, Host, LAST_RANK, Phase};
@@ -14,7 +16,8 @@ use switchyard_base::hint::cut;
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload};
 
-/// The maximum number of processes that use one `lin-kv` key, unless the key's group has more workers. Each process that leaves an operation pending doubles the checker's work.
+/// The maximum number of processes that use one `lin-kv` key, unless the key's group has more
+/// workers. Each process that leaves an operation pending doubles the checker's work.
 const PROCESSES_MAX: usize = 20;
 
 pub(super) struct Worker {
@@ -43,7 +46,8 @@ pub(super) struct KeyGroup {
 }
 
 impl Worker {
-    /// Creates the worker with index `worker`. The first `nodes` workers initialise the nodes and have no process.
+    /// Creates the worker with index `worker`. The first `nodes` workers initialise the nodes and
+    /// have no process.
     pub fn new(worker: usize, nodes: usize) -> Self {
         let process = worker.saturating_sub(nodes) as u64;
         let queue = VecDeque::new();
@@ -98,7 +102,8 @@ impl Host<'_> {
         }
     }
 
-    /// Starts the workers' final reads in a seeded random order, because Maelstrom's set checker considers only the read that is invoked last.
+    /// Starts the workers' final reads in a seeded random order, because Maelstrom's set checker
+    /// considers only the read that is invoked last.
     pub fn start_final_reads(&mut self) {
         let operations: &[_] = match self.test.workload {
             Workload::Kafka => &[Operation::Crash, Operation::Rewind, Operation::Poll],
@@ -189,7 +194,8 @@ impl Host<'_> {
         self.run.history.push(entry);
     }
 
-    /// Sends a request to the worker's node and schedules its timeout. `type` and `msg_id` are added to `body`.
+    /// Sends a request to the worker's node and schedules its timeout. `type` and `msg_id` are
+    /// added to `body`.
     pub fn send_request(&mut self, worker: usize, request: &'static str, mut body: Value) {
         let client_timeout = if worker < self.hosted_nodes.len() {
             self.test.init_timeout
@@ -284,7 +290,8 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Records the outcome of the worker's pending operation. If `value` is `None`, the invocation's value is reused.
+    /// Records the outcome of the worker's pending operation. If `value` is `None`, the
+    /// invocation's value is reused.
     pub fn complete(
         &mut self,
         worker: usize,
@@ -321,13 +328,15 @@ impl Host<'_> {
     }
 }
 
-/// Returns whether Maelstrom's client would leave `failure` unhandled. Its set and counter clients handle no failures.
+/// Returns whether Maelstrom's client would leave `failure` unhandled. Its set and counter clients
+/// handle no failures.
 pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
     matches!(failure, Failure::Malformed(_))
         || matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter)
 }
 
-/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a read-only operation is definite.
+/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a
+/// read-only operation is definite.
 fn kind_of(failure: &Failure, workload: Workload, function: &str) -> Kind {
     match function {
         _ if is_exception(failure, workload) => Kind::Info,

@@ -1,4 +1,5 @@
-//! The clients of `kafka`: each has a position in the logs that it is assigned, polls from there, and commits what it got.
+//! The clients of `kafka`: each has a position in the logs that it is assigned, polls from there,
+//! and commits what it got.
 //!
 //! Unlike Maelstrom's, a client starts a new key at its committed offset.
 
@@ -28,7 +29,8 @@ struct Log {
 }
 
 impl KafkaOffsets {
-    /// Returns the keys for an `assign` operation: the `drawn` ones and, if `unpolled` is set, those with entries that nobody has polled.
+    /// Returns the keys for an `assign` operation: the `drawn` ones and, if `unpolled` is set,
+    /// those with entries that nobody has polled.
     pub fn keys_to_assign(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
         let behind = self
             .0
@@ -52,7 +54,8 @@ impl Host<'_> {
         self.complete(worker, Kind::Ok, None, None);
     }
 
-    /// Handles a reply in the `kafka` workload. `argument` is the invocation's value, and `answer` has been validated for `request`.
+    /// Handles a reply in the `kafka` workload. `argument` is the invocation's value, and `answer`
+    /// has been validated for `request`.
     pub fn on_kafka_answer(
         &mut self,
         worker: usize,
@@ -101,7 +104,8 @@ impl Host<'_> {
         self.complete(worker, Kind::Ok, value, None);
     }
 
-    /// Advances the worker's offsets. Returns the poll's value for the history, and the highest polled offset of each key.
+    /// Advances the worker's offsets. Returns the poll's value for the history, and the highest
+    /// polled offset of each key.
     fn on_polled(&mut self, worker: usize, mut messages: Value) -> (Value, Map<String, Value>) {
         let mut offsets = Map::new();
         for (key, entries) in messages.as_object_mut().into_iter().flatten() {
@@ -124,7 +128,8 @@ impl Host<'_> {
         (json!([["poll", messages]]), offsets)
     }
 
-    /// Schedules another final poll if the worker has not reached the end of every log and time remains. Returns whether it did.
+    /// Schedules another final poll if the worker has not reached the end of every log and time
+    /// remains. Returns whether it did.
     pub fn poll_again_later(&mut self, worker_index: usize) -> bool {
         let (Phase::Final(began), worker) = (self.phase, &mut self.workers[worker_index]) else {
             return false;
@@ -139,7 +144,8 @@ impl Host<'_> {
         {
             return false;
         }
-        // After an unanswered poll the worker has a new client with no assigned keys, so assign them again.
+        // After an unanswered poll the worker has a new client with no assigned keys, so assign
+        // them again.
         worker.queue.extend(worker.next_offsets.is_empty().then_some((None, Operation::Rewind)));
         worker.queue.push_back((None, Operation::Poll));
         self.schedule(self.now + POLL_INTERVAL, DEFAULT_RANK, Event::Proceed(worker_index));

@@ -1,4 +1,5 @@
-//! The lifecycle of a node under test: its start, its initialisation and the scripted faults. A fault that does not apply, such as pausing a node that is down, has no effect.
+//! The lifecycle of a node under test: its start, its initialisation and the scripted faults. A
+//! fault that does not apply, such as pausing a node that is down, has no effect.
 
 use super::clients::Worker;
 use super::host::{Event, FIRST_RANK, Host, Phase};
@@ -86,7 +87,8 @@ impl Host<'_> {
         }
     }
 
-    /// Sends the `topology` request. At startup this waits for the last `init_ok`, since a node may contact its neighbours, which must know their own names by then.
+    /// Sends the `topology` request. At startup this waits for the last `init_ok`, since a node may
+    /// contact its neighbours, which must know their own names by then.
     fn send_topology(&mut self, initialised: usize) {
         let nodes = match self.phase {
             Phase::Initialising if !self.workers.iter().all(Worker::is_free) => return,
@@ -110,7 +112,9 @@ impl Host<'_> {
         (0..listed).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
     }
 
-    /// Returns whether `event` must be deferred for the node at index `lane`. A node's first input must be `init`. After a restart it gets no requests until it is ready, but does get replies, which it may need to become ready.
+    /// Returns whether `event` must be deferred for the node at index `lane`. A node's first input
+    /// must be `init`. After a restart it gets no requests until it is ready, but does get replies,
+    /// which it may need to become ready.
     pub fn must_wait(&self, lane: usize, event: &Event) -> bool {
         match (self.hosted_nodes.get(lane).map(|hosted| hosted.health), event) {
             (Some(Health::Paused), _) => true,
@@ -217,7 +221,8 @@ impl Effect {
         }
     }
 
-    /// Returns the function names (Jepsen's `:f`) of the history entries for the fault's start and end.
+    /// Returns the function names (Jepsen's `:f`) of the history entries for the fault's start and
+    /// end.
     fn names(&self) -> [&'static str; 2] {
         match self {
             Self::Cut(_) => ["start-partition", "stop-partition"],

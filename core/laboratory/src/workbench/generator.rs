@@ -1,6 +1,10 @@
-//! Generates the operations of a run in advance, so that a shrinker can remove some without changing the others.
+//! Generates the operations of a run in advance, so that a shrinker can remove some without
+//! changing the others.
 //!
-//! Details that depend on the run are resolved later: a call goes to the next free worker, a `lin-kv` key is that of the worker's group, and a `kafka` consumer polls from its current offset. The keys of `kafka` and of transactions are generated as slots, which [`KeySlots`] resolves when a call is made, so that a dropped call uses up no key.
+//! Details that depend on the run are resolved later: a call goes to the next free worker, a
+//! `lin-kv` key is that of the worker's group, and a `kafka` consumer polls from its current
+//! offset. The keys of `kafka` and of transactions are generated as slots, which [`KeySlots`]
+//! resolves when a call is made, so that a dropped call uses up no key.
 
 use super::Test;
 use serde::{Deserialize, Serialize};
@@ -18,7 +22,8 @@ const ASSIGNED_MAX: u64 = 4;
 #[serde(deny_unknown_fields)]
 pub(super) struct Call {
     pub at: Time,
-    /// The worker that performs the call once it is free. If `None`, any free worker does, and the call is dropped if all are busy.
+    /// The worker that performs the call once it is free. If `None`, any free worker does, and the
+    /// call is dropped if all are busy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub worker: Option<usize>,
     pub operation: Operation,
@@ -33,7 +38,8 @@ pub(super) enum Operation {
     /// Adds an element to a set, or a delta to a counter.
     Add(i64),
     Read,
-    /// A `lin-kv` operation. A reading worker reads; any other does a `cas` if `from` is set, and a `write` otherwise.
+    /// A `lin-kv` operation. A reading worker reads; any other does a `cas` if `from` is set, and a
+    /// `write` otherwise.
     Register {
         from: Option<u64>,
         to: u64,
@@ -56,7 +62,8 @@ pub(super) enum Operation {
 }
 
 impl Operation {
-    /// Returns whether the operation is part of `workload`. A node's library may exit on a request from another workload.
+    /// Returns whether the operation is part of `workload`. A node's library may exit on a request
+    /// from another workload.
     pub fn belongs_to(&self, workload: Workload) -> bool {
         let supports_add =
             matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter);
@@ -158,7 +165,8 @@ impl Generator<'_> {
         (self.slot(), (self.rng.below(2) != 0).then_some(0))
     }
 
-    /// Draws a key slot, each twice as likely as the one before. This works because each extra trailing zero bit is half as likely.
+    /// Draws a key slot, each twice as likely as the one before. This works because each extra
+    /// trailing zero bit is half as likely.
     fn slot(&mut self) -> u64 {
         let mut runs = std::iter::repeat_with(|| u64::from(self.rng.bits().trailing_zeros()));
         runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1))

@@ -1,4 +1,5 @@
-//! Hints that accompany a verdict: likely bugs in the node, and caveats about an overloaded machine.
+//! Hints that accompany a verdict: likely bugs in the node, and caveats about an overloaded
+//! machine.
 
 use super::run::Symptom;
 use super::{FailureReason, Run, count};
@@ -7,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload, operations};
 
-/// The findings that mean only that something did not happen in time. All others hold however slow the machine is.
+/// The findings that mean only that something did not happen in time. All others hold however slow
+/// the machine is.
 const TIMING_FINDINGS: [&str; 8] = [
     "lost",
     "missing",
@@ -19,7 +21,8 @@ const TIMING_FINDINGS: [&str; 8] = [
     "not-replicated",
 ];
 
-/// The machine counts as overloaded if a node waits for a processor during more than this share of the run.
+/// The machine counts as overloaded if a node waits for a processor during more than this share of
+/// the run.
 const OVERLOAD_WAIT_SHARE: f64 = 0.1;
 
 impl Run {
@@ -45,7 +48,8 @@ impl Run {
         hints
     }
 
-    /// Returns a clause that explains why a slow machine may have caused a real-time run's failure, if that is plausible.
+    /// Returns a clause that explains why a slow machine may have caused a real-time run's failure,
+    /// if that is plausible.
     pub(super) fn timing_caveat(&self, reason: &FailureReason) -> Option<String> {
         let lag = self.lag?;
         match reason.name.as_str() {

@@ -1,6 +1,7 @@
 //! The event loop of a run: initialisation, the operations of the script, and the final reads.
 //!
-//! The loop polls the nodes for output until its next event is due, and has no other notion of a clock.
+//! The loop polls the nodes for output until its next event is due, and has no other notion of a
+//! clock.
 
 use super::clients::{KeyGroup, Worker};
 use super::consumer::KafkaOffsets;
@@ -21,7 +22,8 @@ use switchyard_history::workload::Workload;
 
 /// The time between the last operation and the final reads.
 const RECOVERY: Duration = Duration::from_secs(10);
-/// The ranks that order events at the same time: faults precede messages, and replies precede timeouts.
+/// The ranks that order events at the same time: faults precede messages, and replies precede
+/// timeouts.
 pub(super) const FIRST_RANK: u8 = DEFAULT_RANK - 1;
 pub(super) const LAST_RANK: u8 = DEFAULT_RANK + 1;
 
@@ -63,7 +65,8 @@ pub(super) struct Host<'a> {
     pub script: &'a Script,
     pub nodes: &'a mut dyn Nodes,
     pub now: Time,
-    /// The pending events. An event's lane is its node's index, or the node count if it belongs to no node.
+    /// The pending events. An event's lane is its node's index, or the node count if it belongs to
+    /// no node.
     pub events: EventQueue<Event, ()>,
     pub phase: Phase,
     pub hosted_nodes: Vec<HostedNode>,
@@ -86,7 +89,8 @@ pub(super) struct Host<'a> {
 }
 
 impl Test {
-    /// Runs `script` against nodes that have not been started. The test must have passed [`Test::check`].
+    /// Runs `script` against nodes that have not been started. The test must have passed
+    /// [`Test::check`].
     pub fn run(&self, script: &Script, nodes: &mut dyn Nodes) -> Run {
         let mut host = Host::new(self, script, nodes);
         host.run.abort = host.play().err();
@@ -264,7 +268,8 @@ impl<'a> Host<'a> {
         self.run.initialised_at = Some(self.now);
         for (index, fault) in self.script.faults.iter().enumerate() {
             self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(index));
-            // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
+            // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its
+            // end is not available.
             if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
                 self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::EndFault(index));
             }

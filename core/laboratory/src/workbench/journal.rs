@@ -1,4 +1,5 @@
-//! The journal: every message of a run with its delivery outcome, and the message counts that Maelstrom reports.
+//! The journal: every message of a run with its delivery outcome, and the message counts that
+//! Maelstrom reports.
 
 use super::services::SERVICES;
 use super::{Test, format_seconds};
@@ -10,7 +11,8 @@ use switchyard_history::workload::Edn;
 
 /// The maximum number of messages in a run. Exceeding it aborts the run.
 pub(super) const MESSAGES_MAX: usize = 4_000_000;
-/// The maximum number of bytes of message text to keep. Later messages are recorded without their text.
+/// The maximum number of bytes of message text to keep. Later messages are recorded without their
+/// text.
 const BYTES_MAX: usize = 256_000_000;
 
 /// The sender or receiver of a message.

@@ -1,6 +1,8 @@
 //! Explains why a broadcast value did not reach a node, by tracing the messages that carried it.
 //!
-//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was sent after the broadcast and the value occurs anywhere in its body, outside the reserved fields. A counter that happens to equal the value is mistaken for it.
+//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was
+//! sent after the broadcast and the value occurs anywhere in its body, outside the reserved fields.
+//! A counter that happens to equal the value is mistaken for it.
 
 use super::journal::{Address, Delivery, SentMessage};
 use super::nemesis::Effect;
@@ -42,7 +44,8 @@ impl Run {
         if later().any(|(_, sent)| sent.line.is_none()) {
             return None;
         }
-        // The nodes that have the value. A message of another node cannot carry it, whatever its body has.
+        // The nodes that have the value. A message of another node cannot carry it, whatever its
+        // body has.
         let mut informed = BTreeSet::from([origin]);
         let mut carriers = Vec::new();
         let mut learned = (origin == node).then_some(since);
@@ -115,7 +118,8 @@ fn occurs(value: &Value, within: &Value) -> bool {
     }
 }
 
-/// Describes the `failed` deliveries, such as "both messages that carried it there were cut at 4.2 s".
+/// Describes the `failed` deliveries, such as "both messages that carried it there were cut at 4.2
+/// s".
 fn describe_failed_deliveries(failed: &[&SentMessage], destination: &str) -> Option<String> {
     let first = format_seconds(failed.first()?.at);
     let last = format_seconds(failed.last()?.at);

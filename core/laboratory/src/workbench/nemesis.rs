@@ -1,4 +1,5 @@
-//! Generates the faults of a run in advance. Each nemesis (Jepsen's term for a fault injector) alternately starts and ends a fault, independently of the others.
+//! Generates the faults of a run in advance. Each nemesis (Jepsen's term for a fault injector)
+//! alternately starts and ends a fault, independently of the others.
 
 use super::Test;
 use serde::{Deserialize, Serialize};
@@ -23,7 +24,8 @@ pub enum Nemesis {
     Duplicate,
 }
 
-/// A fault with its times, which count from the end of the initialisation. Invariant: `from <= until`.
+/// A fault with its times, which count from the end of the initialisation. Invariant:
+/// `from <= until`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Fault {
@@ -55,7 +57,8 @@ impl Nemesis {
         ("duplicate", Self::Duplicate),
     ];
 
-    /// Generates this nemesis's faults. The first partition starts immediately, as in Maelstrom. Other faults start after a delay, so that there is state to lose.
+    /// Generates this nemesis's faults. The first partition starts immediately, as in Maelstrom.
+    /// Other faults start after a delay, so that there is state to lose.
     fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
         let gap = |rng: &mut Rng| {
             Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000))
@@ -86,7 +89,8 @@ impl Nemesis {
             (Self::Partition, 0) => split(1),
             (Self::Partition, 1) => split(((count - 1) / 3).max(1)),
             (Self::Partition, 2) => split(count / 2),
-            // Each node on a ring reaches just enough neighbours on both sides for a majority. With up to 3 nodes, that would cut nothing.
+            // Each node on a ring reaches just enough neighbours on both sides for a majority. With
+            // up to 3 nodes, that would cut nothing.
             (Self::Partition, _) if count > 3 => cut(&|from, to| {
                 from.abs_diff(to).min(count - from.abs_diff(to)) > (count / 2).div_ceil(2)
             }),

@@ -1,6 +1,8 @@
-//! The simulated network: parses the nodes' output lines as messages, and delays, drops or delivers them.
+//! The simulated network: parses the nodes' output lines as messages, and delays, drops or delivers
+//! them.
 //!
-//! A message is delivered as it was printed, with an `id` added, so its numbers and the order of its fields are preserved. Messages that are sent while their link is cut are lost.
+//! A message is delivered as it was printed, with an `id` added, so its numbers and the order of
+//! its fields are preserved. Messages that are sent while their link is cut are lost.
 
 use super::answers::quote_long_integers;
 use super::faults::Health;
@@ -19,7 +21,8 @@ use switchyard_base::hint::{cut, short};
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
-/// The minimum latency between servers. Without it, a node that polls a service until something changes would stop virtual time.
+/// The minimum latency between servers. Without it, a node that polls a service until something
+/// changes would stop virtual time.
 pub(super) const LATENCY_MIN: Duration = Duration(100);
 /// The maximum number of messages per second from one node.
 const MESSAGE_RATE_MAX: u32 = 50_000;
@@ -72,7 +75,9 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Describes a message storm, if there is one: a single request that makes up at least a twentieth of the node's latest messages, and far outnumbers the client requests in that time.
+    /// Describes a message storm, if there is one: a single request that makes up at least a
+    /// twentieth of the node's latest messages, and far outnumbers the client requests in that
+    /// time.
     fn detect_message_storm(&self, node: usize) -> Option<String> {
         let mut repeats = BTreeMap::<_, usize>::new();
         let mut sampled = 0;
@@ -208,7 +213,9 @@ impl Host<'_> {
         }
     }
 
-    /// Returns a message's random stream, which depends on its link, its time and the number of earlier messages on that link at that time. The draws therefore do not change when a shrinker removes other operations.
+    /// Returns a message's random stream, which depends on its link, its time and the number of
+    /// earlier messages on that link at that time. The draws therefore do not change when a
+    /// shrinker removes other operations.
     fn rng_for(&mut self, src: Address, to: Address) -> Rng {
         let number = |address| match address {
             Address::Node(node) => node as u64,

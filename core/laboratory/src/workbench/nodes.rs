@@ -7,9 +7,11 @@ pub trait Nodes {
     /// Sends `input` to a node, without waiting for the node to process it.
     fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort>;
 
-    /// Returns the next output of any node, with its time and node index, or `None` if there is none by `until`.
+    /// Returns the next output of any node, with its time and node index, or `None` if there is
+    /// none by `until`.
     ///
-    /// In virtual time an output has the time of the input that caused it, and `until` comes as soon as all nodes are idle.
+    /// In virtual time an output has the time of the input that caused it, and `until` comes as
+    /// soon as all nodes are idle.
     fn next_output(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort>;
 
     /// Receives a notification about the run while it is in progress.
@@ -24,7 +26,8 @@ pub trait Nodes {
 pub enum Notice<'s> {
     /// All nodes are initialised, and the operations begin.
     Operating,
-    /// The node with this index keeps sending the same message, as the text describes. Only the first storm is reported.
+    /// The node with this index keeps sending the same message, as the text describes. Only the
+    /// first storm is reported.
     MessageStorm(usize, &'s str),
 }
 
@@ -32,7 +35,8 @@ pub enum Notice<'s> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Input<'l> {
-    /// The node starts with no state. In virtual time, all its random numbers derive from this seed.
+    /// The node starts with no state. In virtual time, all its random numbers derive from this
+    /// seed.
     Start(u64),
     /// A message: a JSON object on 1 line.
     Line(&'l str),

@@ -1,4 +1,5 @@
-//! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
+//! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on
+//! the lane of its node.
 
 use super::answers::RESERVED;
 use super::journal::{Address, Delivery, SentMessage};
@@ -16,7 +17,8 @@ use switchyard_diagram::{
 use switchyard_history::Holds;
 use switchyard_history::workload::{Entry, operations};
 
-/// The maximum number of messages, and of operations, in a recording. A longer run keeps those around its violation, or else the first ones.
+/// The maximum number of messages, and of operations, in a recording. A longer run keeps those
+/// around its violation, or else the first ones.
 const EVENTS_MAX: usize = 50_000;
 
 impl Run {
@@ -42,7 +44,8 @@ impl Run {
         recording
     }
 
-    /// Returns a recording of only a lost value's broadcast, the messages that spread it and the final reads. If no value was lost, returns the full recording.
+    /// Returns a recording of only a lost value's broadcast, the messages that spread it and the
+    /// final reads. If no value was lost, returns the full recording.
     pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
         let Some(LostValue { missing, carriers, .. }) =
             reason.and_then(|reason| reason.lost_value.as_ref())
@@ -135,7 +138,8 @@ impl Run {
                 span(0, text!("all links duplicate messages", "所有链路都会重复消息"))
             }
             Effect::Cut(links) => {
-                // Mark only the nodes with the most cut links: an isolated node, or the smaller side of a partition.
+                // Mark only the nodes with the most cut links: an isolated node, or the smaller
+                // side of a partition.
                 let cut_count =
                     |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
                 let max_cut_count = (0..names.len()).map(cut_count).fold(1, usize::max);
@@ -158,7 +162,8 @@ impl Run {
     }
 }
 
-/// Returns at most [`EVENTS_MAX`] items, mostly from before the point at which `is_before` turns false.
+/// Returns at most [`EVENTS_MAX`] items, mostly from before the point at which `is_before` turns
+/// false.
 fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
     let end = (items.partition_point(is_before) + EVENTS_MAX / 5).max(EVENTS_MAX).min(items.len());
     &items[end.saturating_sub(EVENTS_MAX)..end]

@@ -69,7 +69,8 @@ impl Run {
         }
     }
 
-    /// Describes where this run diverges from another run of the same script, or returns `None` if all their messages are equal.
+    /// Describes where this run diverges from another run of the same script, or returns `None` if
+    /// all their messages are equal.
     pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| {
@@ -94,7 +95,8 @@ impl Run {
             .map(|sent| format!("{} ({})", sent.describe(&self.test), sent.delivery.describe()))
     }
 
-    /// Returns the nodes that have sent nothing since they were sent a client request that timed out, each with that request.
+    /// Returns the nodes that have sent nothing since they were sent a client request that timed
+    /// out, each with that request.
     pub fn silent_nodes(&self) -> Vec<(usize, String)> {
         let messages = &self.journal.messages;
         let silent = |node| {

@@ -1,4 +1,5 @@
-//! A script: the operations and faults of one run. With the same test and nodes in virtual time, it gives the same run.
+//! A script: the operations and faults of one run. With the same test and nodes in virtual time, it
+//! gives the same run.
 
 use super::generator::{self, Call};
 use super::nemesis::{self, Effect, Fault};
@@ -19,7 +20,8 @@ pub struct Script {
     pub(super) faults: Vec<Fault>,
     /// The client calls. Invariant: sorted by time.
     pub(super) calls: Vec<Call>,
-    /// Whether the calls' keys are still placeholder slots for `KeySlots` to resolve. A finished run's script, which is the one that is stored, has real keys.
+    /// Whether the calls' keys are still placeholder slots for `KeySlots` to resolve. A finished
+    /// run's script, which is the one that is stored, has real keys.
     #[serde(skip)]
     pub(super) has_slots: bool,
 }

@@ -1,4 +1,5 @@
-//! The services that nodes can use: three key-value stores with decreasing consistency guarantees, and a timestamp oracle.
+//! The services that nodes can use: three key-value stores with decreasing consistency guarantees,
+//! and a timestamp oracle.
 //!
 //! Unlike Maelstrom's, the replicas of `lww-kv` converge.
 
@@ -34,7 +35,8 @@ struct Sequential {
     newest: Map,
     /// The number of the newest state.
     version: usize,
-    /// The key and previous value of each recent change, oldest first. Invariant: shorter than [`STATES_MAX`].
+    /// The key and previous value of each recent change, oldest first. Invariant: shorter than
+    /// [`STATES_MAX`].
     undo: VecDeque<(String, Option<Value>)>,
     /// The state that each sender has seen last.
     positions: BTreeMap<String, usize>,
@@ -45,7 +47,8 @@ struct Sequential {
 #[derive(Default)]
 struct Replicated {
     merged: Map,
-    /// The writes since the last merge, each with the only replica that has it, in the order of their timestamps.
+    /// The writes since the last merge, each with the only replica that has it, in the order of
+    /// their timestamps.
     unmerged: BTreeMap<String, Vec<(u64, Value)>>,
     next_merge: Time,
 }
@@ -62,7 +65,8 @@ impl Services {
         }
     }
 
-    /// Handles a request and returns the reply's body, without `in_reply_to`. Returns `None` for a request type that the service does not support.
+    /// Handles a request and returns the reply's body, without `in_reply_to`. Returns `None` for a
+    /// request type that the service does not support.
     pub fn answer(
         &mut self,
         now: Time,
@@ -94,7 +98,8 @@ impl Services {
 }
 
 impl Sequential {
-    /// Handles a request. One that changes nothing is answered from a random state that is no older than the last one its sender saw.
+    /// Handles a request. One that changes nothing is answered from a random state that is no older
+    /// than the last one its sender saw.
     fn answer(
         &mut self,
         rng: &mut Rng,
@@ -154,7 +159,8 @@ fn creates_if_missing(request: &Value) -> bool {
     request["create_if_not_exists"] == true
 }
 
-/// Applies `request` to a key whose value is `current`. Returns the reply and the value to write, if any.
+/// Applies `request` to a key whose value is `current`. Returns the reply and the value to write,
+/// if any.
 fn apply<'r>(
     request: &'r Value,
     current: Option<&Value>,

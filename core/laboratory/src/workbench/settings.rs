@@ -24,7 +24,8 @@ pub struct Test {
     pub workload: Workload,
     /// The names of the nodes.
     pub nodes: Vec<String>,
-    /// The number of client workers. Each has at most one pending operation, and always uses the same node.
+    /// The number of client workers. Each has at most one pending operation, and always uses the
+    /// same node.
     pub concurrency: usize,
     /// The time during which operations are issued.
     pub time_limit: Duration,
@@ -76,7 +77,8 @@ pub enum Latency {
 pub struct Thresholds {
     /// The limit on messages between servers per operation.
     pub messages_per_operation: u64,
-    /// The limit on the median stable latency (the time until all reads include a value), in milliseconds.
+    /// The limit on the median stable latency (the time until all reads include a value), in
+    /// milliseconds.
     pub median_ms: u64,
     /// The limit on the maximum stable latency, in milliseconds.
     pub maximum_ms: u64,
@@ -142,7 +144,8 @@ impl Test {
     /// Checks that the settings are valid.
     ///
     /// # Errors
-    /// Returns an error if a value is out of bounds, with the first such command-line flag and what was expected.
+    /// Returns an error if a value is out of bounds, with the first such command-line flag and what
+    /// was expected.
     pub fn check(&self) -> Result<(), String> {
         let expect = |holds: bool, flag: &str, expected: &str| {
             if holds { Ok(()) } else { Err(format!("--{flag}: expected {expected}")) }
@@ -196,7 +199,8 @@ impl Test {
     }
 }
 
-/// Returns whether `name` is a valid node name. It is also used as a file name, and appears unescaped in messages. Names that begin with `c` are reserved for clients.
+/// Returns whether `name` is a valid node name. It is also used as a file name, and appears
+/// unescaped in messages. Names that begin with `c` are reserved for clients.
 fn is_name(name: &str) -> bool {
     (1..=32).contains(&name.len())
         && name.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_".contains(ch))

@@ -1,21 +1,24 @@
 //! Shrinking a failed run: delta debugging over its faults and its calls.
 //!
-//! A trial starts every node anew, and so costs far more than a step of the laboratory's own systems. The first candidates are
-//! therefore guesses: only the calls that the checker cites, or those up to the last of them.
+//! A trial starts every node anew, and so costs far more than a step of the laboratory's own
+//! systems. The first candidates are therefore guesses: only the calls that the checker cites, or
+//! those up to the last of them.
 
 use super::{FailureReason, Run, Script, Verdict};
 use crate::shrink::shrink as delta_debug;
 use switchyard_history::Holds;
 use switchyard_history::workload::{Rules, operations};
 
-/// The limits on the number of trials and on their total messages. Once either is reached, the smallest run so far is the result.
+/// The limits on the number of trials and on their total messages. Once either is reached, the
+/// smallest run so far is the result.
 const TRIALS_MAX: usize = 60;
 const MESSAGES_MAX: usize = 500_000;
 
 /// Runs a script on fresh nodes.
 pub type Trial<'t> = &'t mut dyn FnMut(&Script) -> Run;
 
-/// Returns the smallest run found that is invalid under `rules` for the same kind of reason as `run`. A valid `run` is returned unchanged.
+/// Returns the smallest run found that is invalid under `rules` for the same kind of reason as
+/// `run`. A valid `run` is returned unchanged.
 pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: Trial) -> (Run, Verdict) {
     let Some(reason) = verdict.reason(rules).cloned() else { return (run, verdict) };
     let mut shrinker = Shrinker { run, verdict, reason, rules, trial, trials: 0, messages: 0 };

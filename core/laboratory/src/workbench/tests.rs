@@ -67,7 +67,8 @@ fn run(test: &Test) -> Run {
     test.run(&Script::draw(test, 0), &mut Flood::default())
 }
 
-/// A value crosses each link in both directions, except the 24 links over which a node first receives it.
+/// A value crosses each link in both directions, except the 24 links over which a node first
+/// receives it.
 #[test]
 fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
     for (topology, links, diameter) in

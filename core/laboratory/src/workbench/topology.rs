@@ -1,4 +1,5 @@
-//! The neighbours that the workload `broadcast` suggests to each node. The network does not enforce them.
+//! The neighbours that the workload `broadcast` suggests to each node. The network does not enforce
+//! them.
 
 /// A graph over the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +27,8 @@ impl Topology {
         ("tree4", Self::Tree(4)),
     ];
 
-    /// Returns the neighbours of `node` among `count` nodes, in the order in which Maelstrom lists them.
+    /// Returns the neighbours of `node` among `count` nodes, in the order in which Maelstrom lists
+    /// them.
     pub(super) fn neighbours(self, node: usize, count: usize) -> Vec<usize> {
         let candidates = match self {
             Self::Grid => {

@@ -1,4 +1,5 @@
-//! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded messages.
+//! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded
+//! messages.
 
 use super::clients::is_exception;
 use super::lost_value::LostValue;
@@ -16,13 +17,15 @@ use switchyard_history::workload::{
 pub struct Verdict {
     /// The reason that the run is not valid under Maelstrom's rules or misses a threshold, if any.
     pub lenient_failure: Option<FailureReason>,
-    /// The reason that the run is not valid under the strict rules, if any. Invariant: `Some` if `lenient_failure` is.
+    /// The reason that the run is not valid under the strict rules, if any. Invariant: `Some` if
+    /// `lenient_failure` is.
     pub strict_failure: Option<FailureReason>,
     /// A summary of what was checked.
     pub summary: String,
     /// Sentences about likely mistakes of the node.
     pub hints: Vec<String>,
-    /// Sentences with the counts of operations, messages and faults, the latencies, and malformed answers.
+    /// Sentences with the counts of operations, messages and faults, the latencies, and malformed
+    /// answers.
     pub facts: Vec<String>,
     /// The contents of `results.edn`.
     pub results: Edn,
@@ -222,7 +225,8 @@ impl Run {
         Some(format!("Latency of operations: median {median:.1} ms, 99th percentile {p99:.1} ms."))
     }
 
-    /// Returns the completions of client operations. Fault entries, which have no node, are excluded.
+    /// Returns the completions of client operations. Fault entries, which have no node, are
+    /// excluded.
     fn outcomes(&self) -> impl Iterator<Item = &Entry> {
         self.history.iter().filter(|entry| entry.kind != Kind::Invoke && !entry.node.is_empty())
     }
@@ -258,7 +262,8 @@ impl Run {
 }
 
 impl Thresholds {
-    /// Returns a sentence that lists the metrics which are not below their thresholds, if there are any.
+    /// Returns a sentence that lists the metrics which are not below their thresholds, if there are
+    /// any.
     fn missed_text(self, ratio: f64, latencies: Option<Latencies>) -> Option<String> {
         let Self { messages_per_operation: message_limit, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));

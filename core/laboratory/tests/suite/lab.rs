@@ -1,4 +1,5 @@
-//! Tests the laboratory through `LabInput`: random searches, exhaustive explorations, probability estimates, files and links.
+//! Tests the laboratory through `LabInput`: random searches, exhaustive explorations, probability
+//! estimates, files and links.
 
 use serde_json::Value;
 use switchyard_base::policy::Family as _;
@@ -30,7 +31,8 @@ fn explore(subject: &LabInput) -> Exploration {
     subject.explore(&Limits::default(), &mut |_| true).unwrap()
 }
 
-/// The built-ins with an injected bug, each with the length of its published schedule, the violated property, and the first seed that shows it. The seeds are the same on every host.
+/// The built-ins with an injected bug, each with the length of its published schedule, the violated
+/// property, and the first seed that shows it. The seeds are the same on every host.
 const INJECTED_BUGS: [(&str, usize, &str, u64); 9] = [
     ("raft-commit-old-term", 26, "leader_completeness", 2_648),
     ("raft-no-consistency-check", 7, "log_matching", 0),

@@ -3,7 +3,8 @@
 use switchyard_diagram::{Judged, Language};
 use switchyard_laboratory::{Exploration, LabInput, Limits};
 
-/// Raft with lease reads. The default lease of 120 ms and timeout of 150 ms allow a drift of one ninth.
+/// Raft with lease reads. The default lease of 120 ms and timeout of 150 ms allow a drift of one
+/// ninth.
 const RAFT: &str = "{raft: {reads: lease}}";
 const ELECTION: &str = "campaign n1, talk n1 n2 n3";
 

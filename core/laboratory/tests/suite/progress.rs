@@ -1,4 +1,5 @@
-//! Tests that a healthy system finishes its work, and that a run with unfinished work reports the cause.
+//! Tests that a healthy system finishes its work, and that a run with unfinished work reports the
+//! cause.
 
 mod causes;
 mod finishing;

@@ -1,6 +1,8 @@
-//! Reads tables exported by a course system or form, which have a student and their answers in each row.
+//! Reads tables exported by a course system or form, which have a student and their answers in each
+//! row.
 //!
-//! The header is the row above the first completion code that has the most known headings. Rows above it are titles. A later row with known headings begins another table.
+//! The header is the row above the first completion code that has the most known headings. Rows
+//! above it are titles. A later row with known headings begins another table.
 
 use super::headings::{Field, exact_field, field};
 use super::pasted;
@@ -67,7 +69,8 @@ impl Table {
         Some(Self { head: head.map(|(_, cells)| cells).unwrap_or_default(), rows })
     }
 
-    /// Reads a sheet without a header under this table's header, if both have their answers in the same column.
+    /// Reads a sheet without a header under this table's header, if both have their answers in the
+    /// same column.
     pub fn continue_with(&self, text: &str, is_answer: IsAnswer) -> Option<Self> {
         let column =
             first_answer_column(&self.rows, is_answer).filter(|_| !self.head.is_empty())?;
@@ -84,7 +87,8 @@ impl Table {
         })
     }
 
-    /// Returns whether the header alone shows that the rows are students. A single "Name" could head a list of anything.
+    /// Returns whether the header alone shows that the rows are students. A single "Name" could
+    /// head a list of anything.
     pub fn is_roster(&self, previous: Option<&Self>) -> bool {
         let repeats_header = previous.is_some_and(|previous| previous.head == self.head);
         self.names_students() && (known_heading_count(&self.head) > 1 || repeats_header)
@@ -100,7 +104,8 @@ impl Table {
     }
 }
 
-/// Returns whether the first line of a list of students is a header. A word that recurs in its column is a role or a name.
+/// Returns whether the first line of a list of students is a header. A word that recurs in its
+/// column is a role or a name.
 pub fn starts_with_header(list: &str) -> bool {
     let mut rows = list
         .trim_start()
@@ -162,7 +167,8 @@ fn header(rows: &[Record]) -> Option<usize> {
         .then_some(index)
 }
 
-/// Returns whether rows without a header must be read as cells: one has several lines, or an answer that is not a code.
+/// Returns whether rows without a header must be read as cells: one has several lines, or an answer
+/// that is not a code.
 fn needs_cells(rows: &[Record], is_answer: IsAnswer) -> bool {
     let is_rectangular =
         rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
@@ -258,7 +264,8 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
         };
         let login =
             || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
-        // Two columns of ids may count from 1 each, so a gap in the first is not filled from the second.
+        // Two columns of ids may count from 1 each, so a gap in the first is not filled from the
+        // second.
         let id = ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
         let addresses = values(&accounts).into_iter().filter(|account| account.contains('@'));
         let mail = values(&mails).into_iter().chain(addresses).next().unwrap_or_default();

@@ -18,7 +18,8 @@ pub enum Field {
     Answer,
 }
 
-/// The `|`-separated headings of each field. If two columns match one field, the heading listed earlier wins.
+/// The `|`-separated headings of each field. If two columns match one field, the heading listed
+/// earlier wins.
 const HEADINGS: [(Field, &str); 10] = [
     (
         Field::Id,
@@ -59,7 +60,8 @@ pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
     })
 }
 
-/// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a question such as "What is your student ID?".
+/// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a
+/// question such as "What is your student ID?".
 pub fn field(heading: &str) -> (Field, usize) {
     let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|token| token == word);

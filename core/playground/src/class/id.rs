@@ -1,4 +1,5 @@
-//! Student ids as spreadsheets and forms leave them: formatted as numbers, rounded, or replaced by a placeholder.
+//! Student ids as spreadsheets and forms leave them: formatted as numbers, rounded, or replaced by
+//! a placeholder.
 
 use super::pasted::INVISIBLE_CHARS;
 use std::collections::BTreeSet;
@@ -13,7 +14,8 @@ const GROUP_SEPARATORS: [char; 7] = [',', '.', ' ', '\'', '’', '\u{a0}', '\u{2
 /// The distance from a full-width character to its counterpart in ASCII.
 const FULL_WIDTH_OFFSET: u32 = 0xfee0;
 
-/// The maximum number of trailing zeros in a single ID that counts as a coincidence rather than rounding.
+/// The maximum number of trailing zeros in a single ID that counts as a coincidence rather than
+/// rounding.
 const COINCIDENTAL_ZEROS_MAX: usize = 5;
 /// Excel writes 6 digits of a long number to CSV, and never stores more than 15.
 const EXCEL_PRECISIONS: [Precision; 2] =
@@ -47,7 +49,8 @@ impl Id {
         let starts_sequence = |digits: &str| {
             numbers.contains(&comparison_key(&format!("{}1", &digits[..digits.len() - 1])))
         };
-        // A rounded id that was saved again as a plain number ends in zeros. A few zeros also occur by chance, but not in all ids.
+        // A rounded id that was saved again as a plain number ends in zeros. A few zeros also occur
+        // by chance, but not in all ids.
         for Precision { min_length, kept_digits } in EXCEL_PRECISIONS {
             let is_round = |digits: &str| is_zero(&digits[kept_digits..]);
             let are_all_round = ids.iter().filter_map(|id| id.digits(min_length)).all(is_round);
@@ -79,7 +82,8 @@ impl Id {
     }
 }
 
-/// Returns the form in which ids are compared. Course systems change an id's case, and Excel drops its leading zeros.
+/// Returns the form in which ids are compared. Course systems change an id's case, and Excel drops
+/// its leading zeros.
 pub fn comparison_key(text: &str) -> String {
     let id = if let Id::Exact(id) = Id::parse(text) { id } else { text.trim().to_owned() };
     if is_zero(&id) { "0".to_owned() } else { id.trim_start_matches('0').to_lowercase() }
@@ -114,7 +118,8 @@ pub fn is_placeholder_name(cell: &str) -> bool {
     is_placeholder(cell) && !is_symbols && !NAME_LIKE_PLACEHOLDERS.contains(&&*cell.to_lowercase())
 }
 
-/// A loss of precision: a number with at least `min_length` digits keeps only its first `kept_digits`.
+/// A loss of precision: a number with at least `min_length` digits keeps only its first
+/// `kept_digits`.
 struct Precision {
     min_length: usize,
     kept_digits: usize,
@@ -124,7 +129,8 @@ fn rounded_key(leading: &str, lost_digits: usize) -> String {
     format!("{leading}e{lost_digits}")
 }
 
-/// Converts full-width characters, and removes the `'` or `="…"` that keeps a cell from becoming a number.
+/// Converts full-width characters, and removes the `'` or `="…"` that keeps a cell from becoming a
+/// number.
 fn unwrap_cell(cell: &str) -> String {
     let narrow = |c: char| match c {
         '！'..='～' => char::from_u32(u32::from(c) - FULL_WIDTH_OFFSET),
@@ -135,7 +141,8 @@ fn unwrap_cell(cell: &str) -> String {
     text.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).unwrap_or(text).to_owned()
 }
 
-/// Parses `2.02701E+11`. An id such as `21E004`, with neither a fraction nor a sign, is not a number.
+/// Parses `2.02701E+11`. An id such as `21E004`, with neither a fraction nor a sign, is not a
+/// number.
 fn parse_scientific(text: &str) -> Option<Id> {
     let (mantissa, exponent) = text.split_once(['e', 'E'])?;
     let (integer_part, fraction) =

@@ -1,6 +1,10 @@
 //! Decides which rows are the same student. The result does not depend on the order of the rows.
 //!
-//! An identity has four parts: name, ID, email address and participant number. For every combination of parts, the rows that agree in those parts form a group. A group is one student unless two of its rows differ in another part. So an ID joins all its rows, but if two names share the ID, rows must agree in both ID and name. A name alone joins rows only if the source has no better identifier.
+//! An identity has four parts: name, ID, email address and participant number. For every
+//! combination of parts, the rows that agree in those parts form a group. A group is one student
+//! unless two of its rows differ in another part. So an ID joins all its rows, but if two names
+//! share the ID, rows must agree in both ID and name. A name alone joins rows only if the source
+//! has no better identifier.
 
 use super::id::comparison_key;
 use super::student::{Origin, RosterRow, Student};
@@ -24,7 +28,8 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
             }
         }
     }
-    // Transitive links can still connect two different students. In such a group, only rows with equal identities are joined.
+    // Transitive links can still connect two different students. In such a group, only rows with
+    // equal identities are joined.
     let mut students = Partition::new(rows.len());
     for group in group_by_key(linked.into_roots().iter().map(|first| Some(first.to_string()))) {
         if !has_conflict(&identities, &group) {
@@ -62,7 +67,8 @@ pub fn find_possible_duplicates(students: &[Student], origins: &[Origin]) -> Vec
             let common_parts = group
                 .iter()
                 .fold(ALL_PARTS, |common, index| common & identities[*index].present_parts());
-            // Either no further part can distinguish them all, or they agree in too much for a coincidence.
+            // Either no further part can distinguish them all, or they agree in too much for a
+            // coincidence.
             if common_parts == parts || parts.count_ones() > 1 {
                 duplicates.join(&group);
             }
@@ -80,7 +86,8 @@ pub fn group_by_key(keys: impl Iterator<Item = Option<String>>) -> Vec<Vec<usize
     groups.into_values().filter(|group| group.len() > 1).collect()
 }
 
-/// The name, id, mail address and participant number, in the form in which they are compared. A missing part is empty.
+/// The name, id, mail address and participant number, in the form in which they are compared. A
+/// missing part is empty.
 struct Identity([String; PART_COUNT]);
 
 impl Identity {
@@ -108,7 +115,8 @@ impl Identity {
     }
 }
 
-/// Returns a name without regard to case and to the order of its words. Chinese lists pad short names with blanks.
+/// Returns a name without regard to case and to the order of its words. Chinese lists pad short
+/// names with blanks.
 fn name_key(name: &str) -> String {
     let name = name.to_lowercase();
     if name.contains(|c: char| c.is_lowercase()) {

@@ -1,6 +1,10 @@
-//! Extracts names and completion codes from pasted text: rows without a header, a list, a chat, or whole emails.
+//! Extracts names and completion codes from pasted text: rows without a header, a list, a chat, or
+//! whole emails.
 //!
-//! A code belongs to the student named on the rest of its line, or on the line above if the code is alone. In an email, it belongs to the sender. A code that an email client wrapped is rejoined if its checksum then matches. Outside emails, any other line counts as a student without a code, so that no student is silently dropped.
+//! A code belongs to the student named on the rest of its line, or on the line above if the code is
+//! alone. In an email, it belongs to the sender. A code that an email client wrapped is rejoined if
+//! its checksum then matches. Outside emails, any other line counts as a student without a code, so
+//! that no student is silently dropped.
 
 use switchyard_session::exercise::{is_intact, name_in};
 
@@ -82,7 +86,8 @@ pub fn read(text: &str) -> Vec<PastedCode> {
     found
 }
 
-/// Returns the codes in a cell or file. Wrapped codes are rejoined, even if their line breaks have become spaces.
+/// Returns the codes in a cell or file. Wrapped codes are rejoined, even if their line breaks have
+/// become spaces.
 pub fn extract_codes(text: &str) -> Vec<String> {
     if !text.contains(CODE_PREFIX) {
         return Vec::new();
@@ -121,7 +126,8 @@ pub fn has_code(text: &str) -> bool {
     !extract_codes(text).is_empty()
 }
 
-/// Returns the codes in an answer. An answer that is only the start of a code counts as a truncated code.
+/// Returns the codes in an answer. An answer that is only the start of a code counts as a truncated
+/// code.
 pub fn codes_in_answer(answer: &str) -> Vec<String> {
     let codes = extract_codes(answer);
     if codes.is_empty() && split(answer).0 == [answer] { vec![answer.to_owned()] } else { codes }

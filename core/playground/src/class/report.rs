@@ -1,4 +1,5 @@
-//! Formats the results of a class as tables and CSV: one row per completion code, or a gradebook with one row per student.
+//! Formats the results of a class as tables and CSV: one row per completion code, or a gradebook
+//! with one row per student.
 
 use super::{Class, ClassEntry, CodeVerdict};
 use crate::markup::{Markup, element, row, table, text};
@@ -9,7 +10,8 @@ use switchyard_session::export::text_cell;
 /// The maximum number of exercises in a gradebook, whose size is exercises times students.
 const EXERCISES_MAX: usize = 200;
 
-/// An optional column: its English heading, its Chinese heading, and a function that returns an entry's cell.
+/// An optional column: its English heading, its Chinese heading, and a function that returns an
+/// entry's cell.
 type Column = (&'static str, &'static str, fn(&ClassEntry) -> &str);
 
 const CODE: Column = ("Code", "完成码", |entry| &entry.code);
@@ -44,12 +46,14 @@ impl Class {
         }
     }
 
-    /// Returns the number of entries that could not be checked: unread files, damaged codes, and codes of unknown exercises.
+    /// Returns the number of entries that could not be checked: unread files, damaged codes, and
+    /// codes of unknown exercises.
     pub fn unchecked_count(&self) -> usize {
         self.entries.iter().filter(|entry| entry.is_unreadable()).count()
     }
 
-    /// Returns the headings of the `columns` that are not empty, and a function that yields an entry's cells for them. These columns come last, so that the others keep their positions.
+    /// Returns the headings of the `columns` that are not empty, and a function that yields an
+    /// entry's cells for them. These columns come last, so that the others keep their positions.
     fn extra_columns(
         &self,
         columns: &[Column],
@@ -165,7 +169,10 @@ impl Class {
         csv(&self.rows_with(&[CODE, self.id_column(), MAIL, CODE_OWNER]))
     }
 
-    /// Returns CSV with one row per student, one column per exercise, and the sum. A cell is 1 if the exercise is solved, and otherwise 0. It is empty instead of 0 if the submission could not be read, or if a row that may be the same student solved the exercise. Unknown exercises have no column, since their codes were not checked.
+    /// Returns CSV with one row per student, one column per exercise, and the sum. A cell is 1 if
+    /// the exercise is solved, and otherwise 0. It is empty instead of 0 if the submission could
+    /// not be read, or if a row that may be the same student solved the exercise. Unknown exercises
+    /// have no column, since their codes were not checked.
     pub fn gradebook(&self) -> String {
         let mut exercises = Vec::<&ClassEntry>::new();
         let mut students = BTreeMap::<_, Vec<_>>::new();
@@ -231,7 +238,8 @@ impl ClassEntry {
     }
 }
 
-/// Writes `rows` as CSV. Cells are escaped against formula injection, because students supply the names.
+/// Writes `rows` as CSV. Cells are escaped against formula injection, because students supply the
+/// names.
 fn csv(rows: &[Vec<String>]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     for row in rows {

@@ -1,4 +1,5 @@
-//! Identifies the students of a class, and the owner of the student ID embedded in a completion code.
+//! Identifies the students of a class, and the owner of the student ID embedded in a completion
+//! code.
 
 use super::id::{self, Id, comparison_key};
 use super::matching::{find_possible_duplicates, group_by_key, match_rows};
@@ -74,7 +75,8 @@ impl Roster {
         self.student_of_row[row]
     }
 
-    /// Returns for each student the number of the first student who may be the same person. That is usually the student's number.
+    /// Returns for each student the number of the first student who may be the same person. That is
+    /// usually the student's number.
     pub fn duplicate_groups(&self) -> &[usize] {
         &self.duplicate_groups
     }
@@ -103,7 +105,8 @@ impl Roster {
         if is_unclear { Ownership::Unclear } else { Ownership::Accepted }
     }
 
-    /// Returns whether an id that is not in the class may be one that the table has lost. Otherwise it is only mistyped.
+    /// Returns whether an id that is not in the class may be one that the table has lost. Otherwise
+    /// it is only mistyped.
     fn may_be_lost_id_of_classmate(&self, student: usize, key: &str) -> bool {
         let has_classmate =
             |rounded: &String| self.rounded_ids.get(rounded).iter().any(|other| *other != student);
@@ -148,7 +151,8 @@ impl Roster {
         }
     }
 
-    /// Empties a part wherever several students have the same value, because a course system imports grades by that value.
+    /// Empties a part wherever several students have the same value, because a course system
+    /// imports grades by that value.
     fn remove_shared(
         &mut self,
         part: fn(&mut Student) -> &mut String,

@@ -1,4 +1,5 @@
-//! Reads the attempts in a text: chooses among the sheets of a workbook, and reads each as a table or as a list.
+//! Reads the attempts in a text: chooses among the sheets of a workbook, and reads each as a table
+//! or as a list.
 
 use super::export::{Attempt, IsAnswer, Table};
 use super::headings::exact_field;
@@ -6,7 +7,8 @@ use super::notes::{Note, Notes};
 use super::student::{Origin, Student};
 use super::{pasted, totals};
 
-/// The start of the line that the crate `office` writes above each sheet of a workbook that has several.
+/// The start of the line that the crate `office` writes above each sheet of a workbook that has
+/// several.
 const SHEET_MARKER: &str = "# Sheet: ";
 
 /// Returns the attempts in any text.
@@ -35,7 +37,8 @@ pub fn is_table(text: &str, is_answer: IsAnswer) -> bool {
     text.starts_with(SHEET_MARKER) || Table::parse(text, is_answer).is_some()
 }
 
-/// Returns whether a text has a header for students, answers, and several students. It cannot be one student's submission.
+/// Returns whether a text has a header for students, answers, and several students. It cannot be
+/// one student's submission.
 pub fn is_class_table(text: &str, is_answer: IsAnswer) -> bool {
     let tables =
         split_sheets(text).into_iter().filter_map(|sheet| Table::parse(&sheet.csv, is_answer));

@@ -13,7 +13,8 @@ pub struct Student {
     pub id: String,
     /// The mail address.
     pub mail: String,
-    /// The number that Moodle assigns to the student for one assignment. It distinguishes students with the same name, but is not an ID.
+    /// The number that Moodle assigns to the student for one assignment. It distinguishes students
+    /// with the same name, but is not an ID.
     pub moodle_participant: String,
     /// Further ids: a course system has several.
     pub aliases: Vec<String>,
@@ -79,8 +80,8 @@ impl Student {
         }
     }
 
-    /// Returns the numbers and words in the name. In a row without a header the id is among them, and its commas have
-    /// become blanks.
+    /// Returns the numbers and words in the name. In a row without a header the id is among them,
+    /// and its commas have become blanks.
     fn name_parts(&self) -> Vec<String> {
         let words: Vec<_> = self.name.split([' ', '<', '>', '(', ')']).collect();
         let is_numeric = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
@@ -95,8 +96,8 @@ impl Student {
 }
 
 impl RosterRow {
-    /// Replaces the written id by `id`, and empties the parts that identify nobody. Returns the text of the row's
-    /// [`Id::Rounded`], if it has one.
+    /// Replaces the written id by `id`, and empties the parts that identify nobody. Returns the
+    /// text of the row's [`Id::Rounded`], if it has one.
     pub(super) fn clean(&mut self, id: Id, notes: &mut Notes) -> Option<String> {
         let is_typed = matches!(self.origin, Origin::TableWithIds | Origin::NameList);
         let mut discard = |part: &mut String| {

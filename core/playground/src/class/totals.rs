@@ -7,13 +7,15 @@ const LABELS: &str = "total|totals|subtotal|average|averages|avg|median|maximum|
                       合计|总计|小计|共计|汇总|总数|总分|总人数|平均|平均分|平均值|最高分|最低分";
 /// Labels that are rare names. They count only in a row without an id.
 const RARE_NAMES: &str = "sum|mean|count";
-/// Labels that are common names. They count only in a row without an id that follows another summary.
+/// Labels that are common names. They count only in a row without an id that follows another
+/// summary.
 const COMMON_NAMES: &str = "max|min";
 /// Words that may accompany a label, as in "Grand total" or "Total: 30 students".
 const QUALIFIERS: &str =
     "grand|class|group|overall|number|of|students|responses|submitted|solved|score|points|人";
 
-/// Returns the label of a row that sums up other rows. The caller has checked that the row holds no answer.
+/// Returns the label of a row that sums up other rows. The caller has checked that the row holds no
+/// answer.
 pub fn summary_label(
     Attempt { student, origin, .. }: &Attempt,
     follows_summary: bool,

@@ -1,6 +1,8 @@
 //! The scheduling decisions that a student makes when solving an exercise by hand.
 //!
-//! The decisions are derived from a finished schedule. They provide the worked solution, and show where a tie had to be broken. They ignore I/O and context switches; if a table has those, the decisions are not printed and only estimate the ties.
+//! The decisions are derived from a finished schedule. They provide the worked solution, and show
+//! where a tie had to be broken. They ignore I/O and context switches; if a table has those, the
+//! decisions are not printed and only estimate the ties.
 
 use crate::jobs::{Discipline, Job, Method, Rules, Schedule};
 use switchyard_base::clock::Time;
@@ -9,7 +11,8 @@ use switchyard_base::clock::Time;
 pub struct Choice {
     pub at: Time,
     pub chosen: usize,
-    /// The indices of the ready jobs, including the chosen one, each with the value that the method compares.
+    /// The indices of the ready jobs, including the chosen one, each with the value that the method
+    /// compares.
     pub ready: Vec<(usize, Fraction)>,
 }
 
@@ -21,7 +24,8 @@ pub struct Fraction {
 }
 
 impl Method {
-    /// Returns the decisions in time order: one whenever a job starts, and one at each arrival that could preempt.
+    /// Returns the decisions in time order: one whenever a job starts, and one at each arrival that
+    /// could preempt.
     pub(super) fn choices(self, jobs: &[Job], schedule: &Schedule) -> Vec<Choice> {
         let mut choices = Vec::new();
         for bar in &schedule.bars {
@@ -44,7 +48,8 @@ impl Method {
         choices
     }
 
-    /// Returns the value by which the method compares `job` at time `at`, after it has run for `run` microseconds. Priorities are only tested for equality.
+    /// Returns the value by which the method compares `job` at time `at`, after it has run for
+    /// `run` microseconds. Priorities are only tested for equality.
     fn rank(self, job: &Job, at: Time, run: u64) -> Fraction {
         let integer = |numerator| Fraction { numerator, denominator: 1 };
         match self {
@@ -63,7 +68,8 @@ impl Method {
         }
     }
 
-    /// Returns the number of decisions that need a tie-breaking rule. In round robin, a tie is an arrival just as a quantum ends.
+    /// Returns the number of decisions that need a tie-breaking rule. In round robin, a tie is an
+    /// arrival just as a quantum ends.
     pub(super) fn tie_count(self, jobs: &[Job], rules: Rules, schedule: &Schedule) -> usize {
         if self == Self::Feedback {
             return 0;

@@ -36,7 +36,8 @@ struct Shape {
 }
 
 impl Difficulty {
-    /// Measures the difficulty of `set`. Returns `None` if a Gantt chart is too long to draw by hand.
+    /// Measures the difficulty of `set`. Returns `None` if a Gantt chart is too long to draw by
+    /// hand.
     pub fn new(set: &JobSet, methods: &[Method]) -> Option<Self> {
         let parts = methods
             .iter()

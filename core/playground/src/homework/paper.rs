@@ -1,4 +1,5 @@
-//! The pages of homework: a student's sheet with blanks, and the same page with the answers and their working.
+//! The pages of homework: a student's sheet with blanks, and the same page with the answers and
+//! their working.
 
 use super::choices::{Choice, Fraction};
 use super::{Homework, Sheet, mean_weighted_turnaround, variant_search, weighted_turnaround};
@@ -7,7 +8,8 @@ use crate::jobs::{Discipline, Job, JobSet, Level, Method, Schedule, Solution, Ti
 use crate::markup::{Lang, Markup, element, row, table, text};
 use switchyard_base::clock::{Duration, Time};
 
-/// The selectors of Gantt chart bars, by width. Widths are CSS classes because the page's content security policy forbids `style` attributes, and each bar must fit its name.
+/// The selectors of Gantt chart bars, by width. Widths are CSS classes because the page's content
+/// security policy forbids `style` attributes, and each bar must fit its name.
 const BARS: [&str; 8] = ["li.w1", "li.w2", "li.w3", "li.w4", "li.w5", "li.w6", "li.w7", "li.w8"];
 /// The precision to which ratios are rounded, in millionths.
 const HUNDREDTH: u64 = 10_000;
@@ -148,7 +150,8 @@ fn jobs(lang: Lang, set: &JobSet) -> Markup {
     table("table", &head, rows.iter().map(|values| row("tr", &cells(values))).collect())
 }
 
-/// Builds the section for one policy: its name, the conventions on which textbooks differ, and `content`.
+/// Builds the section for one policy: its name, the conventions on which textbooks differ, and
+/// `content`.
 fn policy_section(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
     let lang = homework.lang;
     let settings = &homework.settings;
@@ -350,7 +353,8 @@ fn format_result(value: f64, unit: u64) -> String {
     )
 }
 
-/// Returns `value` in millionths, rounded to a multiple of `unit`. Halves round up, even if the float is slightly below the half.
+/// Returns `value` in millionths, rounded to a multiple of `unit`. Halves round up, even if the
+/// float is slightly below the half.
 fn rounded(value: f64, unit: u64) -> u64 {
     (value * 1e6 / unit as f64 + 0.500_001) as u64 * unit
 }

@@ -1,8 +1,15 @@
-//! Searches for homework variants by a random walk. It starts at the teacher's table, changes one or two numbers, and keeps the change if the difficulty is the same. Independent random tables would rarely match the difficulty under several policies at once.
+//! Searches for homework variants by a random walk. It starts at the teacher's table, changes one
+//! or two numbers, and keeps the change if the difficulty is the same. Independent random tables
+//! would rarely match the difficulty under several policies at once.
 //!
-//! Jobs keep their names and arrival order, and the first arrival is fixed. Bursts, the span of the arrivals and relative deadlines stay in the table's ranges, widened by a quarter. The sum of the bursts changes by at most a fifth. Priorities are shuffled. Integers stay integers, and other numbers get no more decimals. I/O bursts keep their lengths and their relative positions within their job.
+//! Jobs keep their names and arrival order, and the first arrival is fixed. Bursts, the span of the
+//! arrivals and relative deadlines stay in the table's ranges, widened by a quarter. The sum of the
+//! bursts changes by at most a fifth. Priorities are shuffled. Integers stay integers, and other
+//! numbers get no more decimals. I/O bursts keep their lengths and their relative positions within
+//! their job.
 //!
-//! The sequence of random draws must not change, because sheets that were handed out must be reproducible. A test pins them.
+//! The sequence of random draws must not change, because sheets that were handed out must be
+//! reproducible. A test pins them.
 
 use super::difficulty::Difficulty;
 use crate::jobs::{Job, JobSet, Method, Solution};
@@ -21,7 +28,8 @@ pub struct VariantSearch {
     difficulty: Difficulty,
     ranges: Ranges,
     table: JobSet,
-    /// The current variant. Invariant: it is as difficult as `table`, and `solutions` holds its schedules.
+    /// The current variant. Invariant: it is as difficult as `table`, and `solutions` holds its
+    /// schedules.
     jobs: Vec<Job>,
     solutions: Vec<Solution>,
     /// The schedules of the table and of each sheet so far.
@@ -40,7 +48,8 @@ struct Ranges {
 }
 
 impl VariantSearch {
-    /// Starts a search at `table`. Returns `None` if its [`Difficulty`] cannot be measured, because a Gantt chart is too long.
+    /// Starts a search at `table`. Returns `None` if its [`Difficulty`] cannot be measured, because
+    /// a Gantt chart is too long.
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
         let difficulty = Difficulty::new(&table, methods)?;
         let jobs = table.jobs.clone();
@@ -69,7 +78,8 @@ impl VariantSearch {
         None
     }
 
-    /// Returns whether the completion times differ from those of every earlier sheet, under each policy.
+    /// Returns whether the completion times differ from those of every earlier sheet, under each
+    /// policy.
     fn is_new(&self) -> bool {
         let ends_alike = |(a, b): (&Solution, &Solution)| {
             a.schedule.times.iter().zip(&b.schedule.times).all(|(a, b)| a.end == b.end)
@@ -90,7 +100,8 @@ impl VariantSearch {
         }
     }
 
-    /// Adds the table's I/O bursts to `jobs`, at scaled positions. Returns `None` if a CPU burst would vanish.
+    /// Adds the table's I/O bursts to `jobs`, at scaled positions. Returns `None` if a CPU burst
+    /// would vanish.
     fn with_io(&self, jobs: &[Job]) -> Option<JobSet> {
         let mut set = JobSet {
             jobs: jobs.to_vec(),
@@ -112,7 +123,8 @@ impl VariantSearch {
     fn mutate_jobs(&mut self) -> Vec<Job> {
         let Self { rng, ranges, jobs: before, .. } = self;
         let mut jobs = before.clone();
-        // Pick two jobs and a kind of mutation. A kind that does not apply redraws the burst of job `a`.
+        // Pick two jobs and a kind of mutation. A kind that does not apply redraws the burst of job
+        // `a`.
         let [a, b, kind] =
             [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);
         let mut draw = |range: &RangeInclusive<u64>| {
@@ -168,7 +180,8 @@ impl Ranges {
         }
     }
 
-    /// Returns the arrival times that `job` can move to without reaching or passing another arrival. The range always contains its current arrival.
+    /// Returns the arrival times that `job` can move to without reaching or passing another
+    /// arrival. The range always contains its current arrival.
     fn between_neighbours(&self, jobs: &[Job], job: usize) -> RangeInclusive<u64> {
         let current = jobs[job].arrival.0 / self.step;
         let values = jobs.iter().map(|job| job.arrival.0 / self.step);
@@ -185,7 +198,8 @@ impl Ranges {
     }
 }
 
-/// Returns the largest of 1, 0.5, 0.1, 0.05 and so on that divides all times of the table, in microseconds.
+/// Returns the largest of 1, 0.5, 0.1, 0.05 and so on that divides all times of the table, in
+/// microseconds.
 pub fn time_step(set: &JobSet) -> u64 {
     let job_times = |job: &Job| [job.arrival.0, job.burst.0, job.deadline.unwrap_or_default().0];
     let times = || {

@@ -44,7 +44,8 @@ pub struct Settings {
     pub context_switch: Duration,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
     pub next_burst: bool,
-    /// Whether a preempted job goes to the back of its queue, under preemptive priority and in the feedback queue.
+    /// Whether a preempted job goes to the back of its queue, under preemptive priority and in the
+    /// feedback queue.
     pub preempted_to_back: bool,
     /// The levels of the feedback queue, highest first. Invariant: not empty.
     pub levels: Vec<Level>,
@@ -92,7 +93,8 @@ impl Level {
 }
 
 impl Settings {
-    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. Settings that do not fit are stored only in the scenario.
+    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. Settings that do
+    /// not fit are stored only in the scenario.
     pub fn to_link_word(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
         let word = table::rules_text(&self.rules)
@@ -109,7 +111,8 @@ impl Settings {
         }
     }
 
-    /// Decodes the output of [`Self::to_link_word`]. Unrecognised parts leave the defaults unchanged.
+    /// Decodes the output of [`Self::to_link_word`]. Unrecognised parts leave the defaults
+    /// unchanged.
     pub fn from_link_word(word: &str) -> Self {
         let defaults = Self::from(table::rules_of(word));
         let has = |flag| word.split(';').any(|part| part == flag);
@@ -179,7 +182,8 @@ impl Settings {
 }
 
 impl Method {
-    /// All methods. The order must not change, because the homework generated from a seed depends on it.
+    /// All methods. The order must not change, because the homework generated from a seed depends
+    /// on it.
     pub const ALL: [Self; 9] = [
         Self::Basic(Discipline::Fcfs),
         Self::Basic(Discipline::Sjf),
@@ -201,7 +205,8 @@ impl Method {
         }
     }
 
-    /// Returns the method whose [`Self::key`] is `key`, or abbreviates the scenario policy name `key`.
+    /// Returns the method whose [`Self::key`] is `key`, or abbreviates the scenario policy name
+    /// `key`.
     pub fn from_key(key: &str) -> Option<Self> {
         let key = Queue::ABBREVIATIONS
             .iter()

@@ -1,4 +1,5 @@
-//! Practice mode: generates a job table from a seed, checks the Gantt chart that a student fills in slot by slot, and shows the queue at a wrong slot.
+//! Practice mode: generates a job table from a seed, checks the Gantt chart that a student fills in
+//! slot by slot, and shows the queue at a wrong slot.
 
 use super::table::Row;
 use super::{Discipline, JobSet, Method, Solution};
@@ -15,7 +16,8 @@ pub const JOB_COUNT: usize = 4;
 /// The maximum number of slots that a student fills in.
 const SLOTS_MAX: u64 = 80;
 
-/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct, and the processor has work from the start until the last job arrives.
+/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct,
+/// and the processor has work from the start until the last job arrives.
 pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
     let mut rng = Rng::stream(seed.into(), "practice");
     let mut priorities = (1..=JOB_COUNT).collect::<Vec<_>>();
@@ -56,7 +58,8 @@ pub struct Slots {
 }
 
 impl Slots {
-    /// Divides the Gantt chart of `solution` into slots. Returns `None` if that needs too many or too short slots.
+    /// Divides the Gantt chart of `solution` into slots. Returns `None` if that needs too many or
+    /// too short slots.
     pub fn from_solution(solution: &Solution) -> Option<Self> {
         let bars = &solution.schedule.bars;
         let divides = |length: &u64| {
@@ -77,7 +80,8 @@ impl Slots {
         Time(slot as u64 * self.length.0)
     }
 
-    /// Returns the first slot that `answer` fills in incorrectly. Unanswered slots are `None` and are skipped.
+    /// Returns the first slot that `answer` fills in incorrectly. Unanswered slots are `None` and
+    /// are skipped.
     pub fn first_wrong(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
         self.jobs
             .iter()
@@ -86,7 +90,8 @@ impl Slots {
     }
 }
 
-/// A job's index and the value by which the method compares it, or `None` if only the queue order matters.
+/// A job's index and the value by which the method compares it, or `None` if only the queue order
+/// matters.
 pub type RankedJob = (usize, Option<f64>);
 
 /// The state of the processor and the ready queue after all events at one time.

@@ -33,7 +33,8 @@ pub struct Solution {
 }
 
 impl Solution {
-    /// Returns the first time at or after `from` when a job is ready. A gap in the chart is idle time until then, and a context switch afterwards.
+    /// Returns the first time at or after `from` when a job is ready. A gap in the chart is idle
+    /// time until then, and a context switch afterwards.
     pub fn idle_until(&self, jobs: &[Job], from: Time) -> Time {
         let ready_at = |(index, (job, times)): (usize, (&Job, &Times))| {
             let at = from.max(job.arrival);
@@ -62,7 +63,8 @@ impl JobSet {
             name: Some(job.name.clone()),
             arrival: job.arrival,
             work: job.burst,
-            // Negate the priority here instead of using the policy's `larger_first`, to match links from earlier releases.
+            // Negate the priority here instead of using the policy's `larger_first`, to match links
+            // from earlier releases.
             priority: Some(
                 job.priority.map_or(LOWEST_PRIORITY, |priority| self.signed_priority(priority)),
             ),
@@ -90,7 +92,8 @@ impl JobSet {
         if self.settings.rules.larger_first { priority.saturating_neg() } else { priority }
     }
 
-    /// Recovers the jobs and the method from which `config` was built, if any. Settings that `config` does not record come from `settings`.
+    /// Recovers the jobs and the method from which `config` was built, if any. Settings that
+    /// `config` does not record come from `settings`.
     pub fn from_config(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
         let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue)
         else {
@@ -124,7 +127,8 @@ impl JobSet {
         order
     }
 
-    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
+    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as
+    /// with a tiny quantum.
     ///
     /// # Errors
     /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.

@@ -1,6 +1,7 @@
 //! Converts between jobs and the text cells of the table that a user types or pastes.
 //!
-//! Invalid text stays in its cell and is reported with a reason. Rows without a burst are skipped until they have one.
+//! Invalid text stays in its cell and is reported with a reason. Rows without a burst are skipped
+//! until they have one.
 
 mod paste;
 
@@ -73,7 +74,8 @@ pub fn read(rows: &[Row]) -> Reading {
     read_rows(rows, |_| None).0
 }
 
-/// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts of each job that can run.
+/// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts
+/// of each job that can run.
 #[doc(hidden)]
 pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
     read_rows(rows, |text| {
@@ -162,7 +164,8 @@ pub fn number(micros: u64) -> String {
 
 /// Parses a typed time, with a decimal point or comma, into microseconds.
 pub fn micros(text: &str) -> Option<u64> {
-    /// The largest number allowed in a table. Simulating this many seconds takes no longer than simulating ten.
+    /// The largest number allowed in a table. Simulating this many seconds takes no longer than
+    /// simulating ten.
     const NUMBER_MAX: f64 = 1e9;
     let text = text.trim().replace(',', ".");
     let is_decimal =
@@ -182,7 +185,10 @@ fn parse_priority(text: &str) -> Option<i32> {
 
 /// Splits text pasted from a spreadsheet, a web page or an exercise into rows.
 ///
-/// A table with a header is read like an imported file ([`switchyard_import::table`]). Otherwise each line is a row, and a single line such as `P1 0 8, P2 1 4` or `P1 0 8; P2 1 4` is split into rows. The cells are then in the order of [`Column::ALL`], and rows of only one or two numbers have no names.
+/// A table with a header is read like an imported file ([`switchyard_import::table`]). Otherwise
+/// each line is a row, and a single line such as `P1 0 8, P2 1 4` or `P1 0 8; P2 1 4` is split into
+/// rows. The cells are then in the order of [`Column::ALL`], and rows of only one or two numbers
+/// have no names.
 pub fn pasted(text: &str) -> Vec<Row> {
     PastedTable::read(text, TimeUnit::Seconds).rows
 }

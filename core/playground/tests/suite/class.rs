@@ -10,7 +10,8 @@ const LOG: &str =
 const ELECTION: &str =
     "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
 
-/// Grades `text` after replacing `@L` with `LOG`, `@E` with `ELECTION`, and `@1` and `@2` with the two parts of `LOG`.
+/// Grades `text` after replacing `@L` with `LOG`, `@E` with `ELECTION`, and `@1` and `@2` with the
+/// two parts of `LOG`.
 fn class(text: &str, custom: &[Assignment]) -> Class {
     let text = text
         .replace("@L", LOG)

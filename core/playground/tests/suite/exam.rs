@@ -1,4 +1,6 @@
-//! Checks job tables, homework and practice mode against published answers. "408" is China's graduate entrance exam in computer science, and OSTEP is the textbook "Operating Systems: Three Easy Pieces".
+//! Checks job tables, homework and practice mode against published answers. "408" is China's
+//! graduate entrance exam in computer science, and OSTEP is the textbook "Operating Systems: Three
+//! Easy Pieces".
 
 use switchyard_base::clock::{Duration, SECOND, Time};
 use switchyard_playground::homework::{Homework, HomeworkOptions};

@@ -1,4 +1,5 @@
-//! Homework: the sheets stay as they were handed out, are as difficult as the table, and show their working.
+//! Homework: the sheets stay as they were handed out, are as difficult as the table, and show their
+//! working.
 
 use serde_json::Value;
 use switchyard_playground::homework::{Homework, HomeworkOptions};
@@ -23,7 +24,8 @@ fn column(sheet: &Value, name: &str) -> Vec<f64> {
     sheet["jobs"].as_array().unwrap().iter().map(|job| job[name].as_f64().unwrap()).collect()
 }
 
-/// Teachers print the answers of sheets that an earlier version generated, so never update the expected values.
+/// Teachers print the answers of sheets that an earlier version generated, so never update the
+/// expected values.
 #[test]
 fn sheets_never_change() {
     let generated =

@@ -1,6 +1,8 @@
-//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must give the same schedule for random tables.
+//! A naive tick-by-tick model of one processor that shares no code with the simulator. Both must
+//! give the same schedule for random tables.
 //!
-//! Each tick handles arrivals, then I/O completions, then the end of a burst or quantum, and then picks a job. If the expired job queues before arrivals, the end of a quantum is handled first.
+//! Each tick handles arrivals, then I/O completions, then the end of a burst or quantum, and then
+//! picks a job. If the expired job queues before arrivals, the end of a quantum is handled first.
 
 use switchyard_base::clock::{Duration, SECOND};
 use switchyard_base::rng::Rng;
@@ -86,7 +88,8 @@ impl Model<'_> {
         self.ready.iter().copied().min_by_key(|job| (self.key(*job), tie(*job)))
     }
 
-    /// Starts the next burst of a job that has arrived or finished a burst, or else completes the job.
+    /// Starts the next burst of a job that has arrived or finished a burst, or else completes the
+    /// job.
     fn advance_job(&mut self, job: usize) {
         match self.jobs[job].bursts.first().copied() {
             None => self.jobs[job].end = self.now,

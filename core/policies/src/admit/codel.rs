@@ -1,7 +1,9 @@
-//! Controlled delay, RFC 8289: drops at the head of a queue whose delay has been above `target` for a whole `interval`.
+//! Controlled delay, RFC 8289: drops at the head of a queue whose delay has been above `target` for
+//! a whole `interval`.
 //!
-//! Further drops follow at `interval` / √count. The count resumes if the last episode ended less than 16 intervals ago. An attempt
-//! with at most one other behind it is never dropped. The rule is made for senders that slow down, which an open loop does not.
+//! Further drops follow at `interval` / √count. The count resumes if the last episode ended less
+//! than 16 intervals ago. An attempt with at most one other behind it is never dropped. The rule is
+//! made for senders that slow down, which an open loop does not.
 
 use super::{Admitter, Head};
 use switchyard_base::clock::{Duration, Time};

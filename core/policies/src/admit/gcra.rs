@@ -1,7 +1,8 @@
 //! The generic cell rate algorithm of ITU-T I.371: a token bucket with one number of state.
 //!
-//! An attempt passes if it is at most `tolerance` before the theoretical arrival time, which then moves on by `interval`. That is
-//! a bucket of 1 + `tolerance` / `interval` tokens. A refused attempt moves nothing.
+//! An attempt passes if it is at most `tolerance` before the theoretical arrival time, which then
+//! moves on by `interval`. That is a bucket of 1 + `tolerance` / `interval` tokens. A refused
+//! attempt moves nothing.
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::clock::{Duration, Time};

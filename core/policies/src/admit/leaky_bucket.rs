@@ -1,6 +1,8 @@
 //! Leaky bucket as a queue: attempts leave the gateway evenly, 1 / `rate` apart.
 //!
-//! Turner, *New Directions in Communications* (1986). An attempt that would have to wait is rejected if `queue` others are already waiting. An attempt that leaves at the current instant does not count as waiting.
+//! Turner, *New Directions in Communications* (1986). An attempt that would have to wait is
+//! rejected if `queue` others are already waiting. An attempt that leaves at the current instant
+//! does not count as waiting.
 
 use super::{Admitter, Arrival, RATE};
 use switchyard_base::failure::Failure;

@@ -1,7 +1,9 @@
-//! Shedding by priority: the less important an attempt, the shorter the queue at which it is refused.
+//! Shedding by priority: the less important an attempt, the shorter the queue at which it is
+//! refused.
 //!
-//! Beyer et al., *Site Reliability Engineering*, chapter 21, on criticality. Priority 0 and below is refused at `limit`, and each
-//! further level at half the length of the one before. A share `reserve` of all attempts counts as priority 0, so that no level starves.
+//! Beyer et al., *Site Reliability Engineering*, chapter 21, on criticality. Priority 0 and below
+//! is refused at `limit`, and each further level at half the length of the one before. A share
+//! `reserve` of all attempts counts as priority 0, so that no level starves.
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;

@@ -1,7 +1,7 @@
 //! Tail drop: an attempt that finds `limit` tasks waiting is refused.
 //!
-//! Beyer et al., *Site Reliability Engineering*, chapter 22. The limit bounds the wait. If `limit` × service time is below the
-//! clients' timeout, no work is done for a client that has left.
+//! Beyer et al., *Site Reliability Engineering*, chapter 22. The limit bounds the wait. If `limit`
+//! × service time is below the clients' timeout, no work is done for a client that has left.
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;

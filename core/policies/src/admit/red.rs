@@ -1,7 +1,8 @@
 //! Random early detection: the longer the average queue, the more arrivals are refused.
 //!
-//! Floyd and Jacobson (1993). Between `min` and `max` the probability p rises to `max_p`, and is raised to p / (1 − count × p) with the
-//! count of arrivals since the last drop, which spaces drops evenly. The paper's decay during idle time is left out.
+//! Floyd and Jacobson (1993). Between `min` and `max` the probability p rises to `max_p`, and is
+//! raised to p / (1 − count × p) with the count of arrivals since the last drop, which spaces drops
+//! evenly. The paper's decay during idle time is left out.
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;

@@ -1,7 +1,7 @@
 //! Token bucket: tokens come at `rate` into a bucket that holds `burst`, and an attempt takes one.
 //!
-//! Tanenbaum and Wetherall, *Computer Networks*, section 5.4. The bucket starts full. A refused attempt takes nothing, and a
-//! token that is complete at this very moment counts.
+//! Tanenbaum and Wetherall, *Computer Networks*, section 5.4. The bucket starts full. A refused
+//! attempt takes nothing, and a token that is complete at this very moment counts.
 
 use super::{Admitter, Arrival, RATE, reject_if};
 use switchyard_base::clock::Time;
@@ -37,11 +37,13 @@ impl Bucket {
         }
     }
 
-    /// Takes `cost` tokens. If there are too few, the error holds the microseconds until there are enough, or `None` if `cost` exceeds the bucket size.
+    /// Takes `cost` tokens. If there are too few, the error holds the microseconds until there are
+    /// enough, or `None` if `cost` exceeds the bucket size.
     pub fn take(&mut self, now: Time, cost: f64) -> Result<(), Option<f64>> {
         self.tokens = self.tokens_at(now);
         self.refilled_at = now;
-        // Allow for rounding: in floating point, ten tenths of a token add up to slightly less than one.
+        // Allow for rounding: in floating point, ten tenths of a token add up to slightly less than
+        // one.
         if self.tokens + 1e-9 < cost {
             return Err((cost <= self.burst).then(|| (cost - self.tokens) * 1e6 / self.rate));
         }

@@ -1,14 +1,22 @@
-//! Multi-armed bandit: tries several balancers while the system runs, and favours those that did well.
+//! Multi-armed bandit: tries several balancers while the system runs, and favours those that did
+//! well.
 //!
-//! Up to four balancers are the arms, and one arm makes each decision. When the task completes, its arm is rewarded with work ÷ response time, between 0 and 1. The reward is 1 if the task finished as fast as a worker of speed 1 could run it, and less if it waited or ran on a slow node. A task that was taken off its node rewards no arm. `algorithm` selects the next arm:
+//! Up to four balancers are the arms, and one arm makes each decision. When the task completes, its
+//! arm is rewarded with work ÷ response time, between 0 and 1. The reward is 1 if the task finished
+//! as fast as a worker of speed 1 could run it, and less if it waited or ran on a slow node. A task
+//! that was taken off its node rewards no arm. `algorithm` selects the next arm:
 //!
-//! - `ucb1` (Auer, Cesa-Bianchi and Fischer 2002): the largest mean + √(2 ln n / nⱼ), n rewards so far, nⱼ of them the arm's;
-//!   ties go to the first. The bonus makes sure that no arm is given up too early.
-//! - `thompson` (Thompson 1933; Agrawal and Goyal 2012): a mean is drawn for each arm from its posterior, Beta(1 +
-//!   rewards, 1 + plays − rewards), and the largest wins.
+//! - `ucb1` (Auer, Cesa-Bianchi and Fischer 2002): the largest mean + √(2 ln n / nⱼ), n rewards so
+//!   far, nⱼ of them the arm's; ties go to the first. The bonus makes sure that no arm is given up
+//!   too early.
+//! - `thompson` (Thompson 1933; Agrawal and Goyal 2012): a mean is drawn for each arm from its
+//!   posterior, Beta(1 + rewards, 1 + plays − rewards), and the largest wins.
 //! - `epsilon_greedy`: the best mean so far, and with probability `epsilon` any arm.
 //!
-//! Rewards are delayed, so while some arms have no reward yet, the least used of them is played. With a `discount` below 1, old rewards lose weight with each new one (Garivier and Moulines 2008), so that an arm can recover. Arms run with default parameters, see every completion, and share one random stream.
+//! Rewards are delayed, so while some arms have no reward yet, the least used of them is played.
+//! With a `discount` below 1, old rewards lose weight with each new one (Garivier and Moulines
+//! 2008), so that an arm can recover. Arms run with default parameters, see every completion, and
+//! share one random stream.
 
 use super::{BalancePolicy, Balancer, Context, NodeState, Request};
 use std::collections::BTreeMap;
@@ -143,7 +151,8 @@ impl Arms {
         best.0
     }
 
-    /// Returns the arm that UCB1 plays next: each arm once, then the one with the largest upper confidence bound.
+    /// Returns the arm that UCB1 plays next: each arm once, then the one with the largest upper
+    /// confidence bound.
     pub fn ucb1(&self) -> usize {
         if let Some(unplayed) = self.plays.iter().position(|plays| *plays == 0.0) {
             return unplayed;
@@ -171,7 +180,8 @@ impl Arms {
     }
 }
 
-/// Draws from the gamma distribution with this `shape`, which must be at least 1 (Marsaglia and Tsang 2000).
+/// Draws from the gamma distribution with this `shape`, which must be at least 1 (Marsaglia and
+/// Tsang 2000).
 fn gamma(shape: f64, rng: &mut Rng) -> f64 {
     let d = shape - 1.0 / 3.0;
     let c = 1.0 / (9.0 * d).sqrt();

@@ -1,6 +1,13 @@
 //! Consistent hashing with bounded loads: the next node on the ring that is not yet full.
 //!
-//! Mirrokni, Thorup and Zadimoghaddam, *Consistent Hashing with Bounded Loads* (2018); HAProxy's and Envoy's `hash-balance-factor`. If the n eligible nodes have m unfinished tasks before the new one, no node may have more than ⌈c (m + 1) / n⌉, where c is `load_factor`. Nodes of unequal weight get bounds in proportion to their weights. A key goes to the first node from its ring position that is below its bound. There always is one, since the bounds sum to more than m. A factor near 1 balances like least connections and moves many keys; a large one behaves like `ring_hash`, whose ring is used. Bounds are computed in integers, with the factor in thousandths.
+//! Mirrokni, Thorup and Zadimoghaddam, *Consistent Hashing with Bounded Loads* (2018); HAProxy's
+//! and Envoy's `hash-balance-factor`. If the n eligible nodes have m unfinished tasks before the
+//! new one, no node may have more than ⌈c (m + 1) / n⌉, where c is `load_factor`. Nodes of unequal
+//! weight get bounds in proportion to their weights. A key goes to the first node from its ring
+//! position that is below its bound. There always is one, since the bounds sum to more than m. A
+//! factor near 1 balances like least connections and moves many keys; a large one behaves like
+//! `ring_hash`, whose ring is used. Bounds are computed in integers, with the factor in
+//! thousandths.
 
 use super::hash::RingHash;
 use super::ring_hash::{HASH, MINIMUM_RING_SIZE, RingHashing};
@@ -45,7 +52,8 @@ pub(super) fn factor(values: KeyedValues<'_>) -> u64 {
     (values.real("load_factor") * 1_000.0 + 0.5) as u64
 }
 
-/// Returns the task limit of a node with `weight` out of the `total` weight, when all nodes together have `tasks` tasks.
+/// Returns the task limit of a node with `weight` out of the `total` weight, when all nodes
+/// together have `tasks` tasks.
 pub(super) fn load_bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u64 {
     let numerator = u128::from(factor) * u128::from(tasks) * u128::from(weight);
     numerator.div_ceil(1_000 * u128::from(total)) as u64

@@ -1,4 +1,5 @@
-//! The ring of a hashing balancer, for drawing. Positions are fractions of a full circle, whatever the width of the hash.
+//! The ring of a hashing balancer, for drawing. Positions are fractions of a full circle, whatever
+//! the width of the hash.
 
 use super::hash::{CRC32, RingHash};
 use super::hash_fallback::in_service;
@@ -57,7 +58,8 @@ pub fn turn_fraction(hash: u64) -> f64 {
     hash as f64 / u64::MAX as f64
 }
 
-/// Returns the task limit of a node with `weight`, when nodes of the `total` weight have `tasks` tasks. Returns `None` unless `policy` is `bounded_load` and `total` is positive.
+/// Returns the task limit of a node with `weight`, when nodes of the `total` weight have `tasks`
+/// tasks. Returns `None` unless `policy` is `bounded_load` and `total` is positive.
 pub fn task_limit(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0).then(|| {
         bounded_load::load_bound(bounded_load::factor(policy.keyed_values()), tasks, weight, total)

@@ -1,6 +1,10 @@
 //! Geoproximity: the node nearest to the client on the globe.
 //!
-//! Geoproximity routing of DNS services uses the great-circle distance between the client's region and the node's, by the haversine formula (Sinnott, *Virtues of the Haversine*, 1984). Ties go to the node with the fewest unfinished tasks, then to the lowest index. A region without coordinates in the scenario is farther than any other. Network paths do not follow great circles; see `geo` for the nearest node by latency.
+//! Geoproximity routing of DNS services uses the great-circle distance between the client's region
+//! and the node's, by the haversine formula (Sinnott, *Virtues of the Haversine*, 1984). Ties go to
+//! the node with the fewest unfinished tasks, then to the lowest index. A region without
+//! coordinates in the scenario is farther than any other. Network paths do not follow great
+//! circles; see `geo` for the nearest node by latency.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -48,7 +52,8 @@ impl Balancer for Geoproximity {
     }
 }
 
-/// Returns the angle between two points as seen from the centre of the globe, in radians. Each point is `[latitude, longitude]` in degrees.
+/// Returns the angle between two points as seen from the centre of the globe, in radians. Each
+/// point is `[latitude, longitude]` in degrees.
 pub fn central_angle(a: [f64; 2], b: [f64; 2]) -> f64 {
     let [[a_latitude, a_longitude], [b_latitude, b_longitude]] =
         [a, b].map(|point| point.map(|degrees| degrees * std::f64::consts::PI / 180.0));

@@ -1,10 +1,11 @@
 //! Greedy: the node that is expected to finish the task first.
 //!
-//! Minimum completion time of Maheswaran et al., *Dynamic Mapping of a Class of Independent Tasks onto Heterogeneous
-//! Computing Systems* (1999); on equal machines it is Graham's list scheduling, within 2 − 1/m of the best makespan.
-//! The expectation is (backlog + work) / speed: the unfinished work given to the node and the task's own, at the
-//! node's speed, as if it did one task after the other. Ties go to the lowest index. Latency is left out, and so is
-//! looking at several tasks before dispatching the first (min-min, max-min).
+//! Minimum completion time of Maheswaran et al., *Dynamic Mapping of a Class of Independent Tasks
+//! onto Heterogeneous Computing Systems* (1999); on equal machines it is Graham's list scheduling,
+//! within 2 − 1/m of the best makespan. The expectation is (backlog + work) / speed: the unfinished
+//! work given to the node and the task's own, at the node's speed, as if it did one task after the
+//! other. Ties go to the lowest index. Latency is left out, and so is looking at several tasks
+//! before dispatching the first (min-min, max-min).
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;

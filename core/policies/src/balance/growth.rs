@@ -1,4 +1,5 @@
-//! Tests of how the cost of a balancer's decision grows with the number of unfinished tasks; see [`switchyard_support::growth`].
+//! Tests of how the cost of a balancer's decision grows with the number of unfinished tasks; see
+//! [`switchyard_support::growth`].
 
 use super::test_driver::{nodes, request};
 use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
@@ -51,7 +52,8 @@ impl LoadedBalancer {
     }
 }
 
-/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test by its name.
+/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test
+/// by its name.
 #[test]
 fn decides() {
     for entry in Balance::TABLE {
@@ -73,7 +75,8 @@ fn decides() {
     }
 }
 
-/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
+/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test`
+/// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Balance::TABLE

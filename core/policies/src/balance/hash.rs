@@ -1,4 +1,5 @@
-//! The hash functions of the systems that the hashing balancers are modelled on, so that a key maps to the same node as in those systems.
+//! The hash functions of the systems that the hashing balancers are modelled on, so that a key maps
+//! to the same node as in those systems.
 
 use crc::{CRC_32_ISO_HDLC, Crc, Table};
 use xxhash_rust::xxh64::xxh64;
@@ -49,7 +50,8 @@ impl RingHash {
 mod tests {
     use super::*;
 
-    /// The expected values come from the CRC catalogue and from the tests of xxHash, the `clandestined` library and Envoy's ring.
+    /// The expected values come from the CRC catalogue and from the tests of xxHash, the
+    /// `clandestined` library and Envoy's ring.
     #[test]
     fn hashes_match_reference_values() {
         assert_eq!(CRC32.checksum(b"123456789"), 0xcbf4_3926);

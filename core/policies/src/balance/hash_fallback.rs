@@ -1,4 +1,5 @@
-//! Shared code of the hashing balancers: tracking the nodes that a table was built from, and falling back to the next node when the first is ineligible.
+//! Shared code of the hashing balancers: tracking the nodes that a table was built from, and
+//! falling back to the next node when the first is ineligible.
 
 use super::{Context, NodeState};
 use switchyard_base::ids::NodeId;
@@ -30,7 +31,8 @@ pub(super) fn in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
     nodes.iter().filter(|node| !node.removed).collect()
 }
 
-/// Returns the first eligible node in `order`, or else the first eligible one in `nodes`. Records it and the next few as candidates, scored by their position in `order`.
+/// Returns the first eligible node in `order`, or else the first eligible one in `nodes`. Records
+/// it and the next few as candidates, scored by their position in `order`.
 pub(super) fn first_eligible(
     cx: &mut Context,
     nodes: &[NodeState],

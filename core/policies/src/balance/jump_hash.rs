@@ -1,6 +1,13 @@
-//! Jump hash: a few multiplications lead from a key to one of n numbered buckets, without any table.
+//! Jump hash: a few multiplications lead from a key to one of n numbered buckets, without any
+//! table.
 //!
-//! Lamping and Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm* (2014). Going from n to n + 1 buckets, a key either stays or moves to the new bucket, with the probability 1 / (n + 1) that keeps them even. The price is that buckets are numbered, so only the last can be removed without moving other keys. The buckets are the nodes in service in ID order, and removing any but the last renumbers the later ones. The key is hashed by xxHash64. An ineligible node keeps its bucket; its keys are rehashed with the attempt number as seed, and after 20 attempts go to the next eligible bucket. Weights are ignored.
+//! Lamping and Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm* (2014). Going from n to
+//! n + 1 buckets, a key either stays or moves to the new bucket, with the probability 1 / (n + 1)
+//! that keeps them even. The price is that buckets are numbered, so only the last can be removed
+//! without moving other keys. The buckets are the nodes in service in ID order, and removing any
+//! but the last renumbers the later ones. The key is hashed by xxHash64. An ineligible node keeps
+//! its bucket; its keys are rehashed with the attempt number as seed, and after 20 attempts go to
+//! the next eligible bucket. Weights are ignored.
 
 use super::hash::xxhash64;
 use super::hash_fallback::{first_eligible, in_service};
@@ -59,7 +66,8 @@ mod tests {
     use super::*;
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
-    /// The test vectors come from go-jump, which generated them with the paper's C++ code, and from ClickHouse.
+    /// The test vectors come from go-jump, which generated them with the paper's C++ code, and from
+    /// ClickHouse.
     #[test]
     fn jump_matches_reference_vectors() {
         let up_to = |key: u64, max_buckets: u32| {

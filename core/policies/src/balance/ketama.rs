@@ -1,6 +1,13 @@
-//! Ketama: consistent hashing as memcached clients and nginx do it, 160 points on the ring for each unit of weight.
+//! Ketama: consistent hashing as memcached clients and nginx do it, 160 points on the ring for each
+//! unit of weight.
 //!
-//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. A node's first point is the crc32 of its host, a zero byte and its port; each further point is that CRC continued over the four little-endian bytes of the previous point. If points collide, only the first is kept. A key belongs to the first point at or after its crc32. A node's points do not depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more than 2²⁰ points, every node's count is scaled down.
+//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. A node's
+//! first point is the crc32 of its host, a zero byte and its port; each further point is that CRC
+//! continued over the four little-endian bytes of the previous point. If points collide, only the
+//! first is kept. A key belongs to the first point at or after its crc32. A node's points do not
+//! depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one
+//! of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more
+//! than 2²⁰ points, every node's count is scaled down.
 
 use super::hash::CRC32;
 use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
@@ -77,7 +84,8 @@ fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
     })
 }
 
-/// Splits `server` into host and port. A name that does not end in a colon and digits is all host, as is the path of a Unix socket.
+/// Splits `server` into host and port. A name that does not end in a colon and digits is all host,
+/// as is the path of a Unix socket.
 fn address(server: &str) -> (&str, &str) {
     if let (Some(scheme), Some(path)) = (server.get(..5), server.get(5..))
         && scheme.eq_ignore_ascii_case("unix:")
@@ -108,7 +116,8 @@ mod tests {
             .collect()
     }
 
-    /// The expected values were recorded from nginx: the first picks of 200 keys on three servers, and the number of keys that move from four servers to three or five.
+    /// The expected values were recorded from nginx: the first picks of 200 keys on three servers,
+    /// and the number of keys that move from four servers to three or five.
     #[test]
     fn keys_go_where_nginx_sends_them_and_few_move() {
         let first_picks: String =

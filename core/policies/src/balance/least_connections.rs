@@ -1,9 +1,10 @@
 //! Least connections: the node with the fewest unfinished tasks for its weight.
 //!
-//! nginx, `ngx_http_upstream_least_conn`. The ratios active / weight are compared by multiplying crosswise, so without
-//! rounding. Among nodes that tie for the smallest ratio one step of the smooth weighted round robin decides, with the
-//! tied nodes alone taking part; its credits are kept between picks. A single best node does not touch them.
-//! nginx's lowering of a weight after errors is left out.
+//! nginx, `ngx_http_upstream_least_conn`. The ratios active / weight are compared by multiplying
+//! crosswise, so without rounding. Among nodes that tie for the smallest ratio one step of the
+//! smooth weighted round robin decides, with the tied nodes alone taking part; its credits are kept
+//! between picks. A single best node does not touch them. nginx's lowering of a weight after errors
+//! is left out.
 
 use super::smooth_weighted_round_robin::RoundRobinState;
 use super::tiers::{self, LoadTiers};
@@ -23,7 +24,8 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     build: |_| Box::<LeastConnections>::default(),
 };
 
-/// Number of consecutive `pick_after` calls that scan all nodes before an index is built. Building it costs about as many scans.
+/// Number of consecutive `pick_after` calls that scan all nodes before an index is built. Building
+/// it costs about as many scans.
 const INDEX_AFTER: u32 = 32;
 
 #[derive(Clone, Default)]
@@ -87,7 +89,8 @@ impl Balancer for LeastConnections {
             self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));
         changed.iter().for_each(|node| index.update(&nodes[node.index()]));
         let chosen = &nodes[index.pick()?.index()];
-        // A trace event keeps only the first few candidates and the chosen one, so record just those.
+        // A trace event keeps only the first few candidates and the chosen one, so record just
+        // those.
         let first = nodes.iter().filter(|node| node.eligible).take(CANDIDATES);
         let is_chosen_noted =
             first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count()

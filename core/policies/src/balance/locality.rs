@@ -1,4 +1,5 @@
-//! Shared code of the region-aware balancers: counts each region's nodes and healthy nodes, and computes its health as Envoy does.
+//! Shared code of the region-aware balancers: counts each region's nodes and healthy nodes, and
+//! computes its health as Envoy does.
 
 use super::least_connections::compare;
 use super::{Context, NodeState};
@@ -58,7 +59,8 @@ pub(super) fn percent(factor: f64) -> u64 {
     (factor * 100.0 + 0.5) as u64
 }
 
-/// Returns the percentage of its share that a region can take when `up` of its `nodes` are up, rounded down and at most 100. `factor` is in percent.
+/// Returns the percentage of its share that a region can take when `up` of its `nodes` are up,
+/// rounded down and at most 100. `factor` is in percent.
 pub fn health(up: u64, nodes: u64, factor: u64) -> u64 {
     (factor * up / nodes.max(1)).min(100)
 }
@@ -80,7 +82,8 @@ pub fn percents(shares: &[u64]) -> Vec<u64> {
     rounded
 }
 
-/// Returns the eligible node accepted by `include` that has the fewest unfinished tasks per unit of weight. Ties go to the lowest index.
+/// Returns the eligible node accepted by `include` that has the fewest unfinished tasks per unit of
+/// weight. Ties go to the lowest index.
 pub(super) fn least_loaded(
     cx: &mut Context,
     nodes: &[NodeState],

@@ -1,8 +1,16 @@
 //! Locality weighted: regions have shares by weight, less when many of their nodes are down.
 //!
-//! Envoy's locality weighted load balancing. A region's share is its weight times its health: min(100, `overprovisioning_factor` × percent of its nodes that are up), rounded down. A region is drawn with probability proportional to its share. Within it, the node with the fewest unfinished tasks per unit of weight is chosen, and ties go to the lowest index. So a region that lost few nodes keeps its share, and one that lost many passes some on to the others proportionally. If the overall health is below 100 and fewer than `healthy_panic_threshold` percent of the nodes are up, regions are ignored and all remaining nodes share the load.
+//! Envoy's locality weighted load balancing. A region's share is its weight times its health:
+//! min(100, `overprovisioning_factor` × percent of its nodes that are up), rounded down. A region
+//! is drawn with probability proportional to its share. Within it, the node with the fewest
+//! unfinished tasks per unit of weight is chosen, and ties go to the lowest index. So a region that
+//! lost few nodes keeps its share, and one that lost many passes some on to the others
+//! proportionally. If the overall health is below 100 and fewer than `healthy_panic_threshold`
+//! percent of the nodes are up, regions are ignored and all remaining nodes share the load.
 //!
-//! In that panic mode Envoy also sends to nodes that are down, which the scheduler's ledger would reject. Envoy configures a region's weight separately; here it is the sum of the weights of its nodes in service.
+//! In that panic mode Envoy also sends to nodes that are down, which the scheduler's ledger would
+//! reject. Envoy configures a region's weight separately; here it is the sum of the weights of its
+//! nodes in service.
 
 use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities,
@@ -89,7 +97,8 @@ mod tests {
     use crate::balance::test_driver::{nodes, shares};
     use switchyard_base::ids::RegionId;
 
-    /// Returns 100 nodes of weight 1 in region X, of which `up` are up, and 100 nodes of weight 2 in region Y.
+    /// Returns 100 nodes of weight 1 in region X, of which `up` are up, and 100 nodes of weight 2
+    /// in region Y.
     fn two_regions(up: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&[[1; 100], [2; 100]].concat());
         nodes[100..].iter_mut().for_each(|node| node.region = RegionId(1));
@@ -123,7 +132,8 @@ mod tests {
             node.eligible = false;
         }
         mostly_down.iter_mut().for_each(|node| node.weight = 1);
-        // 1 node is up in X and 3 in Y, for healths of 1 and 4 percent. All are idle, so the very first node wins the tie.
+        // 1 node is up in X and 3 in Y, for healths of 1 and 4 percent. All are idle, so the very
+        // first node wins the tie.
         assert_eq!(share_of_x("locality_weighted", &mostly_down), 1.0);
         let observed = share_of_x("locality_weighted: {healthy_panic_threshold: 0}", &mostly_down);
         assert!((observed - 0.2).abs() < 0.03, "{observed}");

@@ -1,6 +1,15 @@
-//! Maglev: a lookup table that nodes fill in turns, each following its own permutation of the slots.
+//! Maglev: a lookup table that nodes fill in turns, each following its own permutation of the
+//! slots.
 //!
-//! Eisenbud et al., *Maglev: A Fast and Reliable Software Network Load Balancer* (NSDI 2016), section 3.4. With a prime number M of slots, a node prefers the slots (offset + j × skip) mod M for j = 0, 1, ..., where offset = h₁(name) mod M and skip = h₂(name) mod (M − 1) + 1. In a fixed order, each node claims its next preferred slot that is still free, until the table is full. Slot counts differ by at most one. Most slots keep their node when nodes come and go, though fewer than on a hash ring, so the disruption is not minimal. As in Envoy, nodes take turns in name order, h₁ and h₂ are xxHash64 with seeds 0 and 1, and a node's number of turns relative to the heaviest node is proportional to its weight. The table holds the nodes believed to be up; a node without free capacity is skipped for the next slot.
+//! Eisenbud et al., *Maglev: A Fast and Reliable Software Network Load Balancer* (NSDI 2016),
+//! section 3.4. With a prime number M of slots, a node prefers the slots (offset + j × skip) mod M
+//! for j = 0, 1, ..., where offset = h₁(name) mod M and skip = h₂(name) mod (M − 1) + 1. In a fixed
+//! order, each node claims its next preferred slot that is still free, until the table is full.
+//! Slot counts differ by at most one. Most slots keep their node when nodes come and go, though
+//! fewer than on a hash ring, so the disruption is not minimal. As in Envoy, nodes take turns in
+//! name order, h₁ and h₂ are xxHash64 with seeds 0 and 1, and a node's number of turns relative to
+//! the heaviest node is proportional to its weight. The table holds the nodes believed to be up; a
+//! node without free capacity is skipped for the next slot.
 
 use super::hash::xxhash64;
 use super::hash_fallback::{MemberSnapshot, first_eligible};
@@ -77,7 +86,8 @@ pub struct TableMember {
     pub skip: u64,
 }
 
-/// Returns the members for `hosts`, given as (name, weight), in the order of their turns. Hosts of weight 0 are omitted.
+/// Returns the members for `hosts`, given as (name, weight), in the order of their turns. Hosts of
+/// weight 0 are omitted.
 pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
     let mut indices: Vec<usize> = (0..hosts.len()).filter(|host| hosts[*host].1 > 0).collect();
     indices.order_by_key(|host| hosts[*host].0);
@@ -89,7 +99,8 @@ pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
     indices.into_iter().map(member).collect()
 }
 
-/// Returns the host index for each slot, or an empty table if there are no members. `slots` must be prime, offsets below it and skips at least 1, so that every host's permutation covers all slots.
+/// Returns the host index for each slot, or an empty table if there are no members. `slots` must be
+/// prime, offsets below it and skips at least 1, so that every host's permutation covers all slots.
 pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
     let Some(heaviest) = members.iter().map(|member| u64::from(member.weight)).max() else {
         return Vec::new();
@@ -97,7 +108,8 @@ pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
     const FREE: usize = usize::MAX;
     let mut table = vec![FREE; slots as usize];
     let mut preferred_slot: Vec<u64> = members.iter().map(|member| member.offset).collect();
-    // A min-heap of (round, member, claims so far). In Envoy a host claims a slot in every round where round × weight ≥ claims × heaviest. The heap skips the rounds in which no host claims.
+    // A min-heap of (round, member, claims so far). In Envoy a host claims a slot in every round
+    // where round × weight ≥ claims × heaviest. The heap skips the rounds in which no host claims.
     let mut turns: BinaryHeap<_> = (0..members.len()).map(|index| Reverse((1, index, 0))).collect();
     for _ in 0..slots {
         let Some(Reverse((round, index, claims))) = turns.pop() else { break };
@@ -141,7 +153,8 @@ mod tests {
         assert_eq!(fill(&[(3, 4), (3, 1)]), [0, 0, 0, 0, 1, 1, 1]);
     }
 
-    /// Envoy, `maglev_lb_test`: Basic, Weighted, LocalityWeightedDifferentLocalityWeights, LocalityWeightedLopsided.
+    /// Envoy, `maglev_lb_test`: Basic, Weighted, LocalityWeightedDifferentLocalityWeights,
+    /// LocalityWeightedLopsided.
     #[test]
     fn tables_match_envoy() {
         let ports: Vec<_> = (90..96).map(|port| format!("127.0.0.1:{port}")).collect();

@@ -1,6 +1,11 @@
 //! Modulo hash: the key's hash modulo the sum of the weights.
 //!
-//! The model is nginx's `hash $key`, which agrees with Cache::Memcached: h = (crc32(key) >> 16) & 0x7fff. With the weights laid end to end, h modulo their sum falls into the interval of one node. This is even and cheap, and the baseline for consistent hashing: when the sum changes nearly every key moves, (n − 1) / n of them from n nodes to n − 1. A node that is down keeps its interval. Each of up to 20 retries adds the hash of the attempt number and the key to h, and after that the choice falls back to `smooth_weighted_round_robin`.
+//! The model is nginx's `hash $key`, which agrees with Cache::Memcached: h = (crc32(key) >> 16) &
+//! 0x7fff. With the weights laid end to end, h modulo their sum falls into the interval of one
+//! node. This is even and cheap, and the baseline for consistent hashing: when the sum changes
+//! nearly every key moves, (n − 1) / n of them from n nodes to n − 1. A node that is down keeps its
+//! interval. Each of up to 20 retries adds the hash of the attempt number and the key to h, and
+//! after that the choice falls back to `smooth_weighted_round_robin`.
 
 use super::hash::CRC32;
 use super::hash_fallback::in_service;
@@ -88,7 +93,8 @@ mod tests {
         (0..200).map(pick).map(|node| char::from(b'a' + node)).collect()
     }
 
-    /// The expected values were recorded from nginx: the first picks of 200 keys, and the number of keys that move between four servers and three.
+    /// The expected values were recorded from nginx: the first picks of 200 keys, and the number of
+    /// keys that move between four servers and three.
     #[test]
     fn picks_match_nginx_and_resizing_moves_many_keys() {
         let three = picks(&nodes(&[1, 1, 1]));

@@ -1,8 +1,19 @@
-//! Peak EWMA: the node with the least expected latency, from its response times and its active requests.
+//! Peak EWMA: the node with the least expected latency, from its response times and its active
+//! requests.
 //!
-//! Finagle, `PeakEwma`. Each node has a moving average of its response times; its cost is that average × (unfinished tasks + 1). Observations come at uneven times, so the old average keeps the share e^(−t / decay) after a time t (Eckner, *Algorithms for Unevenly Spaced Time Series*). The average is sensitive to peaks: a response above it replaces it at once, and one below pulls it down slowly. Evaluating a node's cost counts as a response time of zero, so an old peak decays. Without `peak` it is the plain average, known as least response time. A node that has tasks but no response yet costs more than any node with a response; among such nodes, the one with fewer tasks is cheaper.
+//! Finagle, `PeakEwma`. Each node has a moving average of its response times; its cost is that
+//! average × (unfinished tasks + 1). Observations come at uneven times, so the old average keeps
+//! the share e^(−t / decay) after a time t (Eckner, *Algorithms for Unevenly Spaced Time Series*).
+//! The average is sensitive to peaks: a response above it replaces it at once, and one below pulls
+//! it down slowly. Evaluating a node's cost counts as a response time of zero, so an old peak
+//! decays. Without `peak` it is the plain average, known as least response time. A node that has
+//! tasks but no response yet costs more than any node with a response; among such nodes, the one
+//! with fewer tasks is cheaper.
 //!
-//! As in Finagle, `choices` nodes are sampled (here without replacement) and compared, with ties going to the first drawn; with 0 all are compared in ID order. A response time runs from dispatching a task until its completion is recorded, including queueing at the node and message delays. Tasks taken off a node unfinished are not counted.
+//! As in Finagle, `choices` nodes are sampled (here without replacement) and compared, with ties
+//! going to the first drawn; with 0 all are compared in ID order. A response time runs from
+//! dispatching a task until its completion is recorded, including queueing at the node and message
+//! delays. Tasks taken off a node unfinished are not counted.
 
 use super::power_of_d_choices::{CHOICES_MAX, sample_distinct};
 use super::{Balancer, Context, NodeState, Request};

@@ -1,6 +1,12 @@
 //! Power of d choices: samples a few nodes at random and picks the least loaded.
 //!
-//! Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing* (1996; 2001), and Azar et al., *Balanced Allocations* (1999): with two choices instead of one the longest queue shrinks from about ln n / ln ln n to ln ln n / ln 2, and a third adds little. `choices` eligible nodes are drawn uniformly, one after another. The one with the fewest unfinished tasks per unit of weight wins, and ties go to the first drawn. Without `replacement` the nodes are distinct, and all are drawn if there are no more than `choices`. With it, as in the paper and in Envoy, a node may be drawn twice. Envoy's rule for unequal weights is `weighted_least_request`.
+//! Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing* (1996; 2001), and Azar et
+//! al., *Balanced Allocations* (1999): with two choices instead of one the longest queue shrinks
+//! from about ln n / ln ln n to ln ln n / ln 2, and a third adds little. `choices` eligible nodes
+//! are drawn uniformly, one after another. The one with the fewest unfinished tasks per unit of
+//! weight wins, and ties go to the first drawn. Without `replacement` the nodes are distinct, and
+//! all are drawn if there are no more than `choices`. With it, as in the paper and in Envoy, a node
+//! may be drawn twice. Envoy's rule for unequal weights is `weighted_least_request`.
 
 use super::least_connections::compare;
 use super::{Balancer, Context, NodeState, Request};
@@ -96,7 +102,8 @@ fn sample_with_replacement(rng: &mut Rng, nodes: &[NodeState], choices: usize) -
     }
 }
 
-/// Draws `choices` distinct eligible nodes, or all if there are fewer, and returns their indices in the order drawn.
+/// Draws `choices` distinct eligible nodes, or all if there are fewer, and returns their indices in
+/// the order drawn.
 pub(super) fn sample_distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Vec<usize> {
     let count = eligible_count(nodes);
     let mut drawn = Vec::with_capacity(choices.min(count));
@@ -166,7 +173,8 @@ mod tests {
         assert!((0..9).all(|node| chosen.contains(&node) == (node != 4)), "{chosen:?}");
     }
 
-    /// The bounds are Monte Carlo estimates of the 1st and 99th percentile of the fullest of n bins after n balls.
+    /// The bounds are Monte Carlo estimates of the 1st and 99th percentile of the fullest of n bins
+    /// after n balls.
     #[test]
     fn maximum_load_matches_the_balls_into_bins_bounds() {
         for (policy, min, max) in [

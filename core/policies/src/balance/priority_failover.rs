@@ -1,8 +1,17 @@
 //! Priority failover: the nearest region takes all it can, the rest spills to the next.
 //!
-//! The model is Envoy's priority levels, assigned as in Istio's locality failover: level 0 is the region nearest to the client by latency, with ties going to the lower region ID, and so on outward. A level's health is min(100, `overprovisioning_factor` × percent of its nodes that are up), rounded down. Each level in turn gets its health as a percentage of the tasks, limited to what is left. If the healths sum to less than 100, they are scaled up to 100. If in addition every level has fewer than `healthy_panic_threshold` percent up, levels get tasks in proportion to their node counts.
+//! The model is Envoy's priority levels, assigned as in Istio's locality failover: level 0 is the
+//! region nearest to the client by latency, with ties going to the lower region ID, and so on
+//! outward. A level's health is min(100, `overprovisioning_factor` × percent of its nodes that are
+//! up), rounded down. Each level in turn gets its health as a percentage of the tasks, limited to
+//! what is left. If the healths sum to less than 100, they are scaled up to 100. If in addition
+//! every level has fewer than `healthy_panic_threshold` percent up, levels get tasks in proportion
+//! to their node counts.
 //!
-//! A level is drawn at random; if it has no free capacity, the nearest level that has some is used. Within the level, the node with the fewest unfinished tasks per unit of weight is chosen, and ties go to the lowest index. Sending to nodes that are down in panic mode is not modelled, because the scheduler's ledger would reject it.
+//! A level is drawn at random; if it has no free capacity, the nearest level that has some is used.
+//! Within the level, the node with the fewest unfinished tasks per unit of weight is chosen, and
+//! ties go to the lowest index. Sending to nodes that are down in panic mode is not modelled,
+//! because the scheduler's ledger would reject it.
 
 use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities,
@@ -164,7 +173,8 @@ mod tests {
 
     #[test]
     fn when_every_level_panics_tasks_go_by_the_number_of_nodes() {
-        // Healths of 14, 28 and 14 are shares of 25, 50 and 25 percent; in panic each level is a third.
+        // Healths of 14, 28 and 14 are shares of 25, 50 and 25 percent; in panic each level is a
+        // third.
         let mostly_down = regions([1, 2, 1]);
         let assert_near = |observed: [f64; 3], expected: [f64; 3]| {
             assert!(

@@ -1,8 +1,8 @@
 //! Random: every eligible node with the same probability.
 //!
-//! The baseline that others are measured against; see Mitzenmacher, *The Power of Two Choices in Randomized Load
-//! Balancing* (2001), section 1. One number is drawn for a choice, and none when there is only one node. Weights are
-//! ignored, see `weighted_random`.
+//! The baseline that others are measured against; see Mitzenmacher, *The Power of Two Choices in
+//! Randomized Load Balancing* (2001), section 1. One number is drawn for a choice, and none when
+//! there is only one node. Weights are ignored, see `weighted_random`.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;

@@ -1,11 +1,12 @@
 //! Rendezvous, or highest random weight: every node has a score for the key, the highest wins.
 //!
-//! Thaler and Ravishankar, *A Name-Based Mapping Scheme for Rendezvous* (1996). A node's score is −w / ln u, w being
-//! its weight and u the hash of its name and the key as a number between 0 and 1 (Schindelhauer and Schomaker,
-//! *Weighted Distributed Hash Tables*, 2005); with equal weights that is the order of the hashes. The hash is murmur3
-//! of name, `-` and key, and ties go to the greater name, as in the `clandestined` library. When a node leaves its keys spread over
-//! all others and no other key moves; when a weight changes keys only move to or from that node. Every node is looked
-//! at for every task, and no table is kept.
+//! Thaler and Ravishankar, *A Name-Based Mapping Scheme for Rendezvous* (1996). A node's score is
+//! −w / ln u, w being its weight and u the hash of its name and the key as a number between 0 and 1
+//! (Schindelhauer and Schomaker, *Weighted Distributed Hash Tables*, 2005); with equal weights that
+//! is the order of the hashes. The hash is murmur3 of name, `-` and key, and ties go to the greater
+//! name, as in the `clandestined` library. When a node leaves its keys spread over all others and
+//! no other key moves; when a weight changes keys only move to or from that node. Every node is
+//! looked at for every task, and no table is kept.
 
 use super::hash::murmur3;
 use super::{Balancer, Context, NodeState, Request};
@@ -44,7 +45,8 @@ impl Balancer for Rendezvous {
     }
 }
 
-/// Returns the positive score of a node for `key`. For equal weights a higher hash has a higher score, because an `f64` distinguishes the logarithms of all 32-bit hashes.
+/// Returns the positive score of a node for `key`. For equal weights a higher hash has a higher
+/// score, because an `f64` distinguishes the logarithms of all 32-bit hashes.
 fn score(name: &str, weight: u32, key: &str) -> f64 {
     let hash = murmur3(format!("{name}-{key}").as_bytes());
     let u = (f64::from(hash) + 0.5) / 4_294_967_296.0;

@@ -1,6 +1,8 @@
-//! A hash ring. Each point belongs to a node, and a key maps to the first point at or after its hash, wrapping around.
+//! A hash ring. Each point belongs to a node, and a key maps to the first point at or after its
+//! hash, wrapping around.
 //!
-//! Karger et al., *Consistent Hashing and Random Trees* (1997). The caller decides the positions of the points.
+//! Karger et al., *Consistent Hashing and Random Trees* (1997). The caller decides the positions of
+//! the points.
 
 use std::sync::Arc;
 use switchyard_base::ids::NodeId;

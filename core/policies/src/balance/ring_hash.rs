@@ -1,6 +1,12 @@
 //! Ring hash: each node has many points on a ring, and a key goes to the node of the next point.
 //!
-//! Envoy's ring hash, after Karger et al., *Consistent Hashing and Random Trees* (1997). Point i of a node lies at the hash of its name, `_` and i. Points are allotted by weight so that the lightest node has a whole number of them and the total is at least `minimum_ring_size`. The floating-point arithmetic is Envoy's, so the rings are identical. With V points per node the loads differ by about 1 / √V of their mean. Because the ring has a minimum size, the other nodes gain points when one is removed, so a few of their keys move too (unlike with `ketama`). An ineligible node is skipped but keeps its points. No ring has more than 2²⁰ points.
+//! Envoy's ring hash, after Karger et al., *Consistent Hashing and Random Trees* (1997). Point i of
+//! a node lies at the hash of its name, `_` and i. Points are allotted by weight so that the
+//! lightest node has a whole number of them and the total is at least `minimum_ring_size`. The
+//! floating-point arithmetic is Envoy's, so the rings are identical. With V points per node the
+//! loads differ by about 1 / √V of their mean. Because the ring has a minimum size, the other nodes
+//! gain points when one is removed, so a few of their keys move too (unlike with `ketama`). An
+//! ineligible node is skipped but keeps its points. No ring has more than 2²⁰ points.
 
 use super::hash::{HASHES, RingHash};
 use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};

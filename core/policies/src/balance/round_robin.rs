@@ -1,6 +1,8 @@
 //! Round robin: picks each node in turn, in ID order, skipping ineligible ones.
 //!
-//! Name servers rotate the addresses of a name in this way (RFC 1794, 1995, section 3). The rotation continues after the node that was chosen last. The algorithm is modelled in full. Weights are ignored; see `smooth_weighted_round_robin` for a weighted rotation.
+//! Name servers rotate the addresses of a name in this way (RFC 1794, 1995, section 3). The
+//! rotation continues after the node that was chosen last. The algorithm is modelled in full.
+//! Weights are ignored; see `smooth_weighted_round_robin` for a weighted rotation.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;

@@ -1,10 +1,11 @@
 //! Smooth weighted round robin: turns in proportion to the weights, spread out evenly.
 //!
-//! nginx, `ngx_http_upstream_round_robin`. Every node has a credit, at first 0. For each pick, every node that can be
-//! chosen gains its weight; the largest credit is chosen, ties go to the lowest index, and pays the sum of the weights
-//! that were handed out. Weights 5, 1, 1 give a a b a c a a. Nodes that cannot be chosen take no part: their credit
-//! stays as it is until they come back. nginx's lowering of a weight after errors is left out: a node that fails here
-//! cannot be chosen.
+//! nginx, `ngx_http_upstream_round_robin`. Every node has a credit, at first 0. For each pick,
+//! every node that can be chosen gains its weight; the largest credit is chosen, ties go to the
+//! lowest index, and pays the sum of the weights that were handed out. Weights 5, 1, 1 give a a b a
+//! c a a. Nodes that cannot be chosen take no part: their credit stays as it is until they come
+//! back. nginx's lowering of a weight after errors is left out: a node that fails here cannot be
+//! chosen.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -25,7 +26,8 @@ struct SmoothWeightedRoundRobin {
     round_robin: RoundRobinState,
 }
 
-/// The state of a smooth weighted round robin: one credit per node. Other balancers use it to break ties.
+/// The state of a smooth weighted round robin: one credit per node. Other balancers use it to break
+/// ties.
 #[derive(Clone, Default)]
 pub(super) struct RoundRobinState {
     /// Invariant: the credits of nodes that always took part together sum to 0 between picks.
@@ -33,7 +35,8 @@ pub(super) struct RoundRobinState {
 }
 
 impl RoundRobinState {
-    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to `note`.
+    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to
+    /// `note`.
     pub(super) fn pick(
         &mut self,
         nodes: &[NodeState],

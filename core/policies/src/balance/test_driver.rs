@@ -1,4 +1,5 @@
-//! A test harness that drives a balancer directly. Nodes are called a, b, c, ...; regions lie on a line.
+//! A test harness that drives a balancer directly. Nodes are called a, b, c, ...; regions lie on a
+//! line.
 
 use super::{Balance, Balancer, Context, Key, NodeState, Request};
 use crate::testing::build_policy;
@@ -60,7 +61,8 @@ impl Driver {
         (0..count).map(|_| node_char(self.pick(&request(1), nodes).unwrap())).collect()
     }
 
-    /// Runs `script` and returns the chosen nodes' names. `r` starts a request, and `- k` finishes request number k.
+    /// Runs `script` and returns the chosen nodes' names. `r` starts a request, and `- k` finishes
+    /// request number k.
     pub(crate) fn run_script(&mut self, weights: &[u32], script: &str) -> String {
         let mut nodes = nodes(weights);
         let mut picks: Vec<NodeId> = Vec::new();

@@ -1,6 +1,9 @@
-//! An index for least connections. Eligible nodes are grouped into tiers of equal load and weight, each sorted by round-robin credit.
+//! An index for least connections. Eligible nodes are grouped into tiers of equal load and weight,
+//! each sorted by round-robin credit.
 //!
-//! A step of the smooth weighted round robin adds the same amount to every credit in a tier, so it is added once, to the tier. A pick then takes logarithmic time in the number of nodes, and gives the same result as a full scan.
+//! A step of the smooth weighted round robin adds the same amount to every credit in a tier, so it
+//! is added once, to the tier. A pick then takes logarithmic time in the number of nodes, and gives
+//! the same result as a full scan.
 
 use super::NodeState;
 use std::cmp::Ordering;
@@ -58,7 +61,8 @@ impl LoadTiers {
             total += i64::from(weight) * tier.members.len() as i64;
             tier.members.first().map(|(debt, node)| (debt - tier.gained, *node, tier.load))
         });
-        // If there is no tie, the node gains its weight and pays it back, so its credit is unchanged.
+        // If there is no tie, the node gains its weight and pays it back, so its credit is
+        // unchanged.
         let (_, node, load) = best.min()?;
         let credit = self.take_out(node);
         self.put(node, Some(load), credit - total);

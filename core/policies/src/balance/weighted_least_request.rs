@@ -1,6 +1,12 @@
 //! Weighted least request: turns in proportion to weights that shrink with the active requests.
 //!
-//! Envoy's least request balancer for nodes of unequal weights. Each node has a deadline on a virtual clock. The earliest is chosen, and ties go to the node that has waited longest. Its next deadline is 1 / w later, where w = weight / (unfinished tasks + 1)^`active_request_bias`, not counting the new task. With a bias of 0 this is earliest-deadline-first weighted round robin. A deadline stays fixed even if the node's load changes. For equal weights Envoy samples two nodes instead; see `power_of_d_choices`. A node that was ineligible gets a fresh deadline when it returns.
+//! Envoy's least request balancer for nodes of unequal weights. Each node has a deadline on a
+//! virtual clock. The earliest is chosen, and ties go to the node that has waited longest. Its next
+//! deadline is 1 / w later, where w = weight / (unfinished tasks + 1)^`active_request_bias`, not
+//! counting the new task. With a bias of 0 this is earliest-deadline-first weighted round robin. A
+//! deadline stays fixed even if the node's load changes. For equal weights Envoy samples two nodes
+//! instead; see `power_of_d_choices`. A node that was ineligible gets a fresh deadline when it
+//! returns.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
@@ -92,7 +98,8 @@ impl Balancer for WeightedLeastRequest {
 mod tests {
     use crate::balance::test_driver::{Driver, nodes};
 
-    /// Node a has deadlines at 1/2, 1, 3/2, ... and node b at 1, 2, ... When they tie, b goes first.
+    /// Node a has deadlines at 1/2, 1, 3/2, ... and node b at 1, 2, ... When they tie, b goes
+    /// first.
     #[test]
     fn without_bias_or_work_turns_follow_the_weights() {
         let nodes = nodes(&[2, 1]);

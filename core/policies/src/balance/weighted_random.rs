@@ -1,6 +1,10 @@
 //! Weighted random: every eligible node with a probability proportional to its weight.
 //!
-//! Sampling from a discrete distribution follows Knuth, *The Art of Computer Programming*, volume 2, section 3.4.1: the weights are laid end to end in node order, and the node whose interval contains a random number is chosen. Out of m picks, a node with share p gets mp, give or take a few √(mp(1 − p)). The search is linear. Walker's constant-time alias method is not used, because the set of eligible nodes changes all the time.
+//! Sampling from a discrete distribution follows Knuth, *The Art of Computer Programming*, volume
+//! 2, section 3.4.1: the weights are laid end to end in node order, and the node whose interval
+//! contains a random number is chosen. Out of m picks, a node with share p gets mp, give or take a
+//! few √(mp(1 − p)). The search is linear. Walker's constant-time alias method is not used, because
+//! the set of eligible nodes changes all the time.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;

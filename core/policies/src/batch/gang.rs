@@ -1,8 +1,9 @@
 //! Gang scheduling: a job runs only when every member has a slot.
 //!
-//! Feitelson and Rudolph, *Gang Scheduling Performance Benefits for Fine-Grain Synchronization* (1992). Admitted whole, gangs
-//! that each fit alone never block one another. Placed member by member, two can each hold a part of the slots for ever. At
-//! one instant slots are freed before any are taken. Left out: time slices, reservations, and members of different sizes.
+//! Feitelson and Rudolph, *Gang Scheduling Performance Benefits for Fine-Grain Synchronization*
+//! (1992). Admitted whole, gangs that each fit alone never block one another. Placed member by
+//! member, two can each hold a part of the slots for ever. At one instant slots are freed before
+//! any are taken. Left out: time slices, reservations, and members of different sizes.
 //!
 //! Only `solve` uses this; the gangs of a run are admitted by the world's batch scheduler.
 
@@ -26,7 +27,8 @@ pub enum Admission<'a> {
     Strict,
     /// Admits whole gangs in order, skipping any that does not fit.
     Skip,
-    /// Admits single members in this order, each given as its gang's index. No gang appears more often than it has members.
+    /// Admits single members in this order, each given as its gang's index. No gang appears more
+    /// often than it has members.
     Members(&'a [usize]),
 }
 

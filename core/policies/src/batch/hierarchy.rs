@@ -1,6 +1,12 @@
-//! A tree of queues with guaranteed shares, as in YARN's capacity scheduler, Volcano and Kueue's cohorts.
+//! A tree of queues with guaranteed shares, as in YARN's capacity scheduler, Volcano and Kueue's
+//! cohorts.
 //!
-//! A queue's share is that of its dominant resource (Ghodsi et al. 2011), including its descendants. From the root down, the child that uses the smallest fraction of its guarantee is served first, so a queue's idle capacity goes to its siblings before other queues. Preemption is decided just below the lowest common ancestor of two queues: the claimant's subtree must stay within its guarantee, and the victim's must be above its own. Limits per user and guarantees per resource are not modelled.
+//! A queue's share is that of its dominant resource (Ghodsi et al. 2011), including its
+//! descendants. From the root down, the child that uses the smallest fraction of its guarantee is
+//! served first, so a queue's idle capacity goes to its siblings before other queues. Preemption is
+//! decided just below the lowest common ancestor of two queues: the claimant's subtree must stay
+//! within its guarantee, and the victim's must be above its own. Limits per user and guarantees per
+//! resource are not modelled.
 
 use switchyard_base::order::Sort as _;
 
@@ -73,7 +79,8 @@ pub struct Usage<'a> {
 }
 
 impl Usage<'_> {
-    /// Adds `times` × `amounts` to `queue` and its ancestors. A negative `times` releases resources.
+    /// Adds `times` × `amounts` to `queue` and its ancestors. A negative `times` releases
+    /// resources.
     pub fn add(&mut self, queue: usize, amounts: Amounts, times: i64) {
         for queue in self.tree.path(queue) {
             (0..3).for_each(|resource| self.held[queue][resource] += amounts[resource] * times);
@@ -97,7 +104,8 @@ impl Usage<'_> {
             .fold(0.0, f64::max)
     }
 
-    /// Returns `queue` and its ancestors with their `max`, omitting those that may hold the whole cluster.
+    /// Returns `queue` and its ancestors with their `max`, omitting those that may hold the whole
+    /// cluster.
     fn limits(&self, queue: usize) -> impl Iterator<Item = (usize, f64)> {
         self.tree
             .path(queue)
@@ -110,7 +118,8 @@ impl Usage<'_> {
         self.limits(queue).all(|(queue, max)| self.share_with(queue, extra) <= max + EPSILON)
     }
 
-    /// Returns whether `amounts` would be within the `max` of `queue` and its ancestors if they held nothing else.
+    /// Returns whether `amounts` would be within the `max` of `queue` and its ancestors if they
+    /// held nothing else.
     pub fn could_admit(&self, queue: usize, amounts: Amounts) -> bool {
         self.limits(queue).all(|(_, max)| self.dominant(amounts) <= max + EPSILON)
     }
@@ -162,7 +171,8 @@ mod tests {
 
     const CPU: Amounts = [1, 0, 0];
 
-    /// Returns a tree where queues 0 and 1 have half each. Queues 2 and 3 split queue 0 at 3:2, and queue 3 is capped at 30 %.
+    /// Returns a tree where queues 0 and 1 have half each. Queues 2 and 3 split queue 0 at 3:2, and
+    /// queue 3 is capped at 30 %.
     fn tree() -> Hierarchy {
         let queue = |parent, weight, max| Queue { parent, weight, max };
         Hierarchy::new(vec![
@@ -204,7 +214,8 @@ mod tests {
     #[test]
     fn preemption_is_decided_below_the_common_ancestor() {
         let tree = tree();
-        // Against the unrelated queue 1, queue 2 may claim its idle sibling's share, up to their parent's half.
+        // Against the unrelated queue 1, queue 2 may claim its idle sibling's share, up to their
+        // parent's half.
         assert!(holding(&tree, [51, 49, 0]).may_take(2, CPU, 1));
         assert!(!holding(&tree, [50, 50, 0]).may_take(2, CPU, 1));
         // The sibling, queue 3, reclaims its share from queue 2 and not from queue 1.

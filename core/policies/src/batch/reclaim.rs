@@ -1,6 +1,11 @@
 //! Reclaiming of borrowed quota: the classic preemption of Kueue, within one cohort of queues.
 //!
-//! A workload is admitted while the cohort has free quota. Otherwise candidates are preempted one by one until the newcomer fits both its queue's quota and the cohort: those of other queues first, then those of lower priority, then those admitted later. A queue that no longer borrows loses no more workloads. A second pass, in reverse order, spares every victim whose preemption was unnecessary. Not modelled: borrowing limits, preemption in order to borrow, multiple resources, and fair sharing.
+//! A workload is admitted while the cohort has free quota. Otherwise candidates are preempted one
+//! by one until the newcomer fits both its queue's quota and the cohort: those of other queues
+//! first, then those of lower priority, then those admitted later. A queue that no longer borrows
+//! loses no more workloads. A second pass, in reverse order, spares every victim whose preemption
+//! was unnecessary. Not modelled: borrowing limits, preemption in order to borrow, multiple
+//! resources, and fair sharing.
 //!
 //! Only `solve` uses this; a run reclaims by dominant shares, in the world's batch scheduler.
 
@@ -42,7 +47,8 @@ pub struct Cohort<'a> {
 }
 
 impl Cohort<'_> {
-    /// Returns the indices of the workloads to preempt so that `newcomer` fits, or `None` if it has to wait.
+    /// Returns the indices of the workloads to preempt so that `newcomer` fits, or `None` if it has
+    /// to wait.
     pub fn admit(&self, newcomer: &Workload) -> Option<Vec<usize>> {
         let mut used = vec![0; self.quotas.len()];
         self.running

@@ -1,6 +1,9 @@
 //! Free capacity of nodes for identical tasks, and a reservation for a gang that does not fit yet.
 //!
-//! Whether members of equal size fit does not depend on the order of placement, so counting is enough. The reservation is that of EASY backfilling (Lifka 1995), extended to several nodes. It begins when enough running tasks are predicted to have ended. A later task may start if it ends before then or leaves enough capacity at that time.
+//! Whether members of equal size fit does not depend on the order of placement, so counting is
+//! enough. The reservation is that of EASY backfilling (Lifka 1995), extended to several nodes. It
+//! begins when enough running tasks are predicted to have ended. A later task may start if it ends
+//! before then or leaves enough capacity at that time.
 
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Resources};
@@ -40,7 +43,8 @@ impl FreeCapacity {
         (0..self.0.len() as u16).map(NodeId)
     }
 
-    /// Returns the node in `candidates` that fits `need` and has the most free CPU; ties go to the first.
+    /// Returns the node in `candidates` that fits `need` and has the most free CPU; ties go to the
+    /// first.
     pub fn widest(
         &self,
         candidates: &mut dyn Iterator<Item = NodeId>,
@@ -84,7 +88,8 @@ pub struct Reservation {
 }
 
 impl Reservation {
-    /// Returns the earliest reservation for `count` tasks, or `None` if the `ending` tasks never free enough capacity.
+    /// Returns the earliest reservation for `count` tasks, or `None` if the `ending` tasks never
+    /// free enough capacity.
     pub fn new(
         mut capacity: FreeCapacity,
         mut ending: Vec<(Time, NodeId, Resources)>,
@@ -105,7 +110,8 @@ impl Reservation {
         None
     }
 
-    /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there until `end`, or `u64::MAX` if that task does not fit.
+    /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there
+    /// until `end`, or `u64::MAX` if that task does not fit.
     fn loss(&self, node: NodeId, need: &Resources, end: Time) -> u64 {
         let Some(Some(mut free)) =
             self.capacity.0.get(node.index()).copied().filter(|_| end > self.at)
@@ -119,7 +125,8 @@ impl Reservation {
         self.capacity.on(node, &self.need) - fit_count(Some(free), &self.need)
     }
 
-    /// Returns whether a task of size `need` may run on `node` until `end` without delaying the reservation.
+    /// Returns whether a task of size `need` may run on `node` until `end` without delaying the
+    /// reservation.
     pub fn allows(&self, node: NodeId, need: &Resources, end: Time) -> bool {
         self.loss(node, need, end) <= self.spare
     }
@@ -154,7 +161,8 @@ mod tests {
 
     #[test]
     fn task_may_backfill_if_it_ends_in_time_or_leaves_enough_capacity() {
-        // Two tasks of two processors fit now, and a third when the task on the first node has ended.
+        // Two tasks of two processors fit now, and a third when the task on the first node has
+        // ended.
         let capacity = FreeCapacity(vec![Some(cpu(2)), Some(cpu(3))]);
         let ending = vec![(Time(20), NodeId(1), cpu(1)), (Time(10), NodeId(0), cpu(2))];
         let mut reservation =

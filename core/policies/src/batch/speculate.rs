@@ -1,6 +1,10 @@
 //! LATE, longest approximate time to end: the slow task that will end last gets a second copy.
 //!
-//! Zaharia et al., *Improving MapReduce Performance in Heterogeneous Environments* (2008), section 4. A task's rate is its progress divided by its age, and its remaining time is the remaining progress at that rate. The number of copies is capped, and a slow node gets none. The percentiles that define slow rates and slow nodes are not computed here; the caller decides both.
+//! Zaharia et al., *Improving MapReduce Performance in Heterogeneous Environments* (2008),
+//! section 4. A task's rate is its progress divided by its age, and its remaining time is the
+//! remaining progress at that rate. The number of copies is capped, and a slow node gets none. The
+//! percentiles that define slow rates and slow nodes are not computed here; the caller decides
+//! both.
 
 /// A running task.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -36,7 +40,8 @@ pub struct Late {
 }
 
 impl Late {
-    /// Returns the index of the task to copy onto a node that is not slow, given that `copies` copies are running.
+    /// Returns the index of the task to copy onto a node that is not slow, given that `copies`
+    /// copies are running.
     pub fn copy(&self, tasks: &[Running], copies: u32) -> Option<usize> {
         let is_slow = |task: &Running| {
             task.age >= self.minimum_age && task.progress / task.age < self.slow_rate

@@ -1,6 +1,9 @@
-//! The adaptive detector of Chen, Toueg and Aguilera (2002): the next heartbeat is expected by the sender's schedule.
+//! The adaptive detector of Chen, Toueg and Aguilera (2002): the next heartbeat is expected by the
+//! sender's schedule.
 //!
-//! A heartbeat is due one period after the previous one was sent, plus the mean delay, and counts as missed `margin` later. One late heartbeat hardly moves that deadline, whereas a fixed timeout moves by the full delay. A heartbeat that arrives out of order is ignored.
+//! A heartbeat is due one period after the previous one was sent, plus the mean delay, and counts
+//! as missed `margin` later. One late heartbeat hardly moves that deadline, whereas a fixed timeout
+//! moves by the full delay. A heartbeat that arrives out of order is ignored.
 
 use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
 use switchyard_base::clock::Time;

@@ -1,6 +1,8 @@
 //! A fixed timeout: a worker that is silent for `timeout` is believed to be down.
 //!
-//! Kubernetes monitors its nodes this way. A crash is detected between `timeout` − `heartbeat` and `timeout` after it happens. The decisions equal those of the scenario setting `detect: {heartbeat, timeout}`, but the run also reports detector metrics.
+//! Kubernetes monitors its nodes this way. A crash is detected between `timeout` − `heartbeat` and
+//! `timeout` after it happens. The decisions equal those of the scenario setting
+//! `detect: {heartbeat, timeout}`, but the run also reports detector metrics.
 
 use super::{Detector, HEARTBEAT, Method, Monitor};
 use switchyard_base::clock::Time;

@@ -1,7 +1,9 @@
-//! Gossip heartbeats, by van Renesse, Minsky and Hayden (1998): each period a member increments its counter and sends its table to one other member.
+//! Gossip heartbeats, by van Renesse, Minsky and Hayden (1998): each period a member increments its
+//! counter and sends its table to one other member.
 //!
-//! The receiver keeps the higher counter of each member. A member whose counter has not risen for `fail` has failed. It is
-//! forgotten only after twice that time, or stale gossip would bring it back.
+//! The receiver keeps the higher counter of each member. A member whose counter has not risen for
+//! `fail` has failed. It is forgotten only after twice that time, or stale gossip would bring it
+//! back.
 
 use super::swim::Status;
 use super::{
@@ -109,7 +111,8 @@ impl Membership for Gossip {
         row.map_or(0.0, |row| now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64)
     }
 
-    /// Returns the view that `viewer` has of `member`. Gossip has no suspect state, so `Suspect` marks the time since the counter last rose.
+    /// Returns the view that `viewer` has of `member`. Gossip has no suspect state, so `Suspect`
+    /// marks the time since the counter last rose.
     fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
         let Some(row) = self.tables.get(viewer).and_then(|table| table.get(member)) else {
             return Opinion::default();

@@ -1,8 +1,10 @@
-//! The φ accrual detector of Hayashibara et al. (2004): φ = −log₁₀ of the probability that a heartbeat comes later still.
+//! The φ accrual detector of Hayashibara et al. (2004): φ = −log₁₀ of the probability that a
+//! heartbeat comes later still.
 //!
-//! Three formulas have this name. The paper takes gaps between heartbeats as normal, Akka approximates that by a logistic curve
-//! that is too steep beyond four deviations, and Cassandra takes them as exponential. The window starts with `heartbeat` ± a
-//! quarter, as Akka's does. Only the paper's records a gap that ended in suspicion; leaving those out narrows the window's
+//! Three formulas have this name. The paper takes gaps between heartbeats as normal, Akka
+//! approximates that by a logistic curve that is too steep beyond four deviations, and Cassandra
+//! takes them as exponential. The window starts with `heartbeat` ± a quarter, as Akka's does. Only
+//! the paper's records a gap that ended in suspicion; leaving those out narrows the window's
 //! deviation, so the other two err more often than a low threshold implies.
 
 use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
@@ -48,7 +50,8 @@ const AKKA: usize = 0;
 const EXACT: usize = 1;
 const CASSANDRA: usize = 2;
 
-/// Computes φ with the formula at index `formula` of [`FORMULAS`]. Akka's formula overflows to infinity, as it does in Akka.
+/// Computes φ with the formula at index `formula` of [`FORMULAS`]. Akka's formula overflows to
+/// infinity, as it does in Akka.
 pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
     let y = (silence - mean) / deviation;
     match formula {
@@ -105,7 +108,8 @@ impl Accrual {
         self.last.map_or(0.0, |last| phi(self.formula, now.since(last).0 as f64, mean, deviation))
     }
 
-    /// Returns the mean and standard deviation of the next heartbeat interval. They are equal for an exponential distribution.
+    /// Returns the mean and standard deviation of the next heartbeat interval. They are equal for
+    /// an exponential distribution.
     fn expected(&self) -> (f64, f64) {
         let mean = self.gaps.mean().max(1.0);
         match self.formula {

@@ -1,8 +1,15 @@
-//! SWIM, by Das, Gupta and Motivala (2002): each period every member pings one other, chosen at random.
+//! SWIM, by Das, Gupta and Motivala (2002): each period every member pings one other, chosen at
+//! random.
 //!
-//! If no ack arrives by half of the period, the member asks `indirect` others to ping for it; if none arrives by the end, it suspects the target. Updates (rumours) are piggybacked on pings and acks. A member that learns it is suspected refutes that with a higher incarnation number. Otherwise the suspicion is confirmed after `suspicion` × max(1, log₁₀ n) periods, as in memberlist.
+//! If no ack arrives by half of the period, the member asks `indirect` others to ping for it; if
+//! none arrives by the end, it suspects the target. Updates (rumours) are piggybacked on pings and
+//! acks. A member that learns it is suspected refutes that with a higher incarnation number.
+//! Otherwise the suspicion is confirmed after `suspicion` × max(1, log₁₀ n) periods, as in
+//! memberlist.
 //!
-//! A confirmation is final, so a member that learns it was confirmed dead rejoins as a new generation. One ping in ten may go to a member confirmed dead, which heals partitions. Round-robin probing and Lifeguard are not modelled.
+//! A confirmation is final, so a member that learns it was confirmed dead rejoins as a new
+//! generation. One ping in ten may go to a member confirmed dead, which heals partitions.
+//! Round-robin probing and Lifeguard are not modelled.
 
 use super::{
     Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog,
@@ -65,7 +72,8 @@ pub struct Belief {
 }
 
 impl Belief {
-    /// Returns whether this belief replaces `old`. Within a generation, the rule is that of section 4.2 of the paper.
+    /// Returns whether this belief replaces `old`. Within a generation, the rule is that of section
+    /// 4.2 of the paper.
     pub fn overrides(self, old: Self) -> bool {
         let rank = |belief: Self| {
             (
@@ -77,7 +85,8 @@ impl Belief {
         rank(self) > rank(old)
     }
 
-    /// Returns the belief with which a member refutes `rumour` about itself, if it needs to. `self` is its current belief about itself.
+    /// Returns the belief with which a member refutes `rumour` about itself, if it needs to. `self`
+    /// is its current belief about itself.
     pub fn refutation(self, rumour: Self) -> Option<Self> {
         match rumour.status {
             Status::Suspect => Some(Self { incarnation: rumour.incarnation + 1, ..self }),
@@ -101,7 +110,8 @@ impl Belief {
 struct Member {
     /// The beliefs that differ from the initial one, each with the time when it was adopted.
     table: BTreeMap<usize, (Belief, Time)>,
-    /// The members to spread rumours about, each with its remaining transmissions. The least transmitted come first.
+    /// The members to spread rumours about, each with its remaining transmissions. The least
+    /// transmitted come first.
     rumours: VecDeque<(usize, u32)>,
     /// The target that has not answered in this period.
     probe: Option<usize>,
@@ -135,7 +145,8 @@ impl Member {
         self.adopt(cx, member, answer);
     }
 
-    /// Drops all suspicions, because those formed while this member was partitioned or paused are no evidence about the others.
+    /// Drops all suspicions, because those formed while this member was partitioned or paused are
+    /// no evidence about the others.
     fn forget_suspicions(&mut self, now: Time) {
         self.rumours.clear();
         self.probe = None;
@@ -147,7 +158,8 @@ impl Member {
         }
     }
 
-    /// Sends a message with the beliefs about the sender and the receiver, followed by piggybacked rumours.
+    /// Sends a message with the beliefs about the sender and the receiver, followed by piggybacked
+    /// rumours.
     fn send(&mut self, cx: &mut Context, to: usize, kind: Kind, [origin, target]: [usize; 2]) {
         let piggybacked: Vec<_> = self.rumours.drain(..self.rumours.len().min(PIGGYBACK)).collect();
         self.rumours.extend(
@@ -161,7 +173,8 @@ impl Member {
         cx.sends.push((to, Message { kind, origin, target, news: updates }));
     }
 
-    /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find one.
+    /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find
+    /// one.
     fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
         const DRAWS_MAX: usize = 32;
         (0..DRAWS_MAX).map(|_| cx.random_peer()).find(|other| {
@@ -266,7 +279,8 @@ impl Membership for Swim {
         })
     }
 
-    /// Returns the mean number of periods until either of two members draws the other for a blind ping.
+    /// Returns the mean number of periods until either of two members draws the other for a blind
+    /// ping.
     fn periods_to_rejoin(&self) -> u64 {
         PINGS_PER_BLIND * self.members.len().saturating_sub(1) as u64 / 2
     }
@@ -288,7 +302,8 @@ impl Membership for Swim {
     }
 }
 
-/// Returns the expected number of periods until some member pings a crashed one (section 3.1 of the paper).
+/// Returns the expected number of periods until some member pings a crashed one (section 3.1 of the
+/// paper).
 pub fn periods_to_detection(members: f64) -> f64 {
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / (members - 1.0), members - 1.0))
 }

@@ -1,7 +1,8 @@
-//! Adaptive concurrency by additive increase and multiplicative decrease, after Netflix's concurrency-limits.
+//! Adaptive concurrency by additive increase and multiplicative decrease, after Netflix's
+//! concurrency-limits.
 //!
-//! A failure, or an answer slower than `slow`, multiplies the limit by `backoff`. Any other answer adds one, if at least half of
-//! the limit is in use. The limit stays between `min` and `max`.
+//! A failure, or an answer slower than `slow`, multiplies the limit by `backoff`. Any other answer
+//! adds one, if at least half of the limit is in use. The limit stays between `min` and `max`.
 
 use super::{Call, Ended, Gate, Permit, floor};
 use switchyard_base::clock::Duration;

@@ -1,7 +1,9 @@
-//! Backpressure by credits, as in Reactive Streams: a client sends only what the server has capacity for.
+//! Backpressure by credits, as in Reactive Streams: a client sends only what the server has
+//! capacity for.
 //!
-//! An attempt takes a credit, and only the server's answer gives it back: a timeout does not. Without a credit a request waits in
-//! the client's buffer. In a chain a layer that waits keeps its own caller's credit, so the queue forms at the first client.
+//! An attempt takes a credit, and only the server's answer gives it back: a timeout does not.
+//! Without a credit a request waits in the client's buffer. In a chain a layer that waits keeps its
+//! own caller's credit, so the queue forms at the first client.
 
 use super::{Call, Gate, Permit};
 use switchyard_base::clock::Duration;

@@ -1,6 +1,8 @@
 //! The bulkhead of resilience4j: a client has at most `calls` attempts in flight.
 //!
-//! Further attempts wait up to `wait` for a slot, or fail. Little's law gives the size: rate × response time, plus headroom for the tail. An attempt that times out frees its slot, although the server may still be working on it.
+//! Further attempts wait up to `wait` for a slot, or fail. Little's law gives the size: rate ×
+//! response time, plus headroom for the tail. An attempt that times out frees its slot, although
+//! the server may still be working on it.
 
 use super::{Call, Gate, Permit};
 use switchyard_base::clock::Duration;

@@ -1,6 +1,10 @@
-//! The circuit breaker of resilience4j, which opens on the share of failed or slow calls in a sliding window.
+//! The circuit breaker of resilience4j, which opens on the share of failed or slow calls in a
+//! sliding window.
 //!
-//! While closed, the breaker evaluates the window once it holds `minimum` calls. While open, it refuses calls, and the first call more than `wait` later is the first of `trials` trial calls. The trials are evaluated against the same thresholds. Each state starts with an empty window, and a time-based window holds the current whole second and those before it.
+//! While closed, the breaker evaluates the window once it holds `minimum` calls. While open, it
+//! refuses calls, and the first call more than `wait` later is the first of `trials` trial calls.
+//! The trials are evaluated against the same thresholds. Each state starts with an empty window,
+//! and a time-based window holds the current whole second and those before it.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
 use std::collections::VecDeque;
@@ -82,7 +86,8 @@ struct Breaker {
     state: Circuit,
     state_since: Time,
     trials_sent: u32,
-    /// The counts of each slot in the window. A slot is one call, or one second if `by_time` is set.
+    /// The counts of each slot in the window. A slot is one call, or one second if `by_time` is
+    /// set.
     window: VecDeque<(u64, CallCounts)>,
     totals: CallCounts,
 }

@@ -1,6 +1,9 @@
 //! The circuit breaker of gobreaker: it opens after more than `failures` failures in a row.
 //!
-//! After `wait` the breaker is half open: one failure opens it again, and `trials` successes close it. Each state, and each `interval` while closed, starts with counts of zero and ignores calls that were sent earlier. `ratio` selects the failure-ratio rule from gobreaker's documentation instead.
+//! After `wait` the breaker is half open: one failure opens it again, and `trials` successes close
+//! it. Each state, and each `interval` while closed, starts with counts of zero and ignores calls
+//! that were sent earlier. `ratio` selects the failure-ratio rule from gobreaker's documentation
+//! instead.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
 use switchyard_base::clock::{Duration, Time};

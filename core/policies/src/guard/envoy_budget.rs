@@ -1,7 +1,7 @@
 //! Envoy's retry budget: a limit on the retries that are in flight at one moment.
 //!
-//! The limit is `percent` of the attempts in flight, rounded down, and `minimum` at least. It has no memory. Failures that come
-//! at once leave little in flight, so it does not slow their retries.
+//! The limit is `percent` of the attempts in flight, rounded down, and `minimum` at least. It has
+//! no memory. Failures that come at once leave little in flight, so it does not slow their retries.
 
 use super::{Call, Gate, Permit, floor};
 use switchyard_base::failure::Failure;

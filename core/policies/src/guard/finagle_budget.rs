@@ -1,7 +1,9 @@
-//! Finagle's retry budget: a share of the recent requests may be retried, and a small reserve besides.
+//! Finagle's retry budget: a share of the recent requests may be retried, and a small reserve
+//! besides.
 //!
-//! The balance is `reserve` × `ttl` + `share` × requests − retries, both counted over the last `ttl`. Spent retries expire too, so
-//! the reserve returns. The original keeps ten slices of time; here a slice is a thousandth of `ttl`.
+//! The balance is `reserve` × `ttl` + `share` × requests − retries, both counted over the last
+//! `ttl`. Spent retries expire too, so the reserve returns. The original keeps ten slices of time;
+//! here a slice is a thousandth of `ttl`.
 
 use super::{Call, Gate, Permit, floor};
 use std::collections::VecDeque;

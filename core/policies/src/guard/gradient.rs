@@ -1,8 +1,10 @@
-//! Envoy's gradient controller: the limit on calls in flight follows the ratio of the ideal to the measured response time.
+//! Envoy's gradient controller: the limit on calls in flight follows the ratio of the ideal to the
+//! measured response time.
 //!
-//! After each `window`, g = `min_rtt` × (1 + `buffer_percent`) / sample, kept between 0.5 and 2, and the limit becomes
-//! g × limit + √(g × limit). The sample here is the window's mean, where Envoy takes a percentile. `min_rtt` is given, where Envoy
-//! measures it from time to time with few calls in flight.
+//! After each `window`, g = `min_rtt` × (1 + `buffer_percent`) / sample, kept between 0.5 and 2,
+//! and the limit becomes g × limit + √(g × limit). The sample here is the window's mean, where
+//! Envoy takes a percentile. `min_rtt` is given, where Envoy measures it from time to time with few
+//! calls in flight.
 
 use super::{Call, Ended, Gate, Permit, floor};
 use switchyard_base::clock::{Duration, Time};

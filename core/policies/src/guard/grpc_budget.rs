@@ -1,7 +1,7 @@
 //! gRPC's retry throttling: a bucket that failures drain and successes fill.
 //!
-//! The bucket starts full. A failure takes one token, a success adds `ratio`, and retries need more than half of the bucket.
-//! Tokens are counted in thousandths, as proposal A6 asks.
+//! The bucket starts full. A failure takes one token, a success adds `ratio`, and retries need more
+//! than half of the bucket. Tokens are counted in thousandths, as proposal A6 asks.
 
 use super::{Call, Ended, Gate, Permit, floor};
 use switchyard_base::failure::Failure;

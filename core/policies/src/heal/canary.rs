@@ -1,8 +1,10 @@
-//! Canary release: a new balancer first places a share of the tasks, and is adopted only if they do no worse than the rest.
+//! Canary release: a new balancer first places a share of the tasks, and is adopted only if they do
+//! no worse than the rest.
 //!
-//! Beyer et al., *The Site Reliability Workbook*, chapter 16. After `length` it is rolled back if its mean response time or its
-//! share of errors is more than `tolerance` times that of the rest, or if either side has no responses. Both sides share the
-//! workers, so harm that comes only with the full load goes unseen.
+//! Beyer et al., *The Site Reliability Workbook*, chapter 16. After `length` it is rolled back if
+//! its mean response time or its share of errors is more than `tolerance` times that of the rest,
+//! or if either side has no responses. Both sides share the workers, so harm that comes only with
+//! the full load goes unseen.
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::clock::{Duration, Time};

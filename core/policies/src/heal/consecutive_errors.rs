@@ -1,6 +1,9 @@
-//! Envoy's outlier detection by consecutive errors: a worker that fails `errors` times in a row is ejected at once.
+//! Envoy's outlier detection by consecutive errors: a worker that fails `errors` times in a row is
+//! ejected at once.
 //!
-//! Timeouts and slow answers count as errors, so the rule detects grey failures, where a worker's heartbeats look healthy. The count restarts whether or not `max_percent` allows the ejection. With fewer than ten workers the default limit allows none.
+//! Timeouts and slow answers count as errors, so the rule detects grey failures, where a worker's
+//! heartbeats look healthy. The count restarts whether or not `max_percent` allows the ejection.
+//! With fewer than ten workers the default limit allows none.
 
 use super::ejection::{
     BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW,

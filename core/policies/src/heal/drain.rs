@@ -1,7 +1,8 @@
 //! A maintenance drain: a worker that is predicted to fail is emptied first.
 //!
-//! Kubernetes calls it draining a node. Its tasks move with the work that was done on them, its containers within their disruption
-//! budgets. It gets work again when it is back from its failure. At most `nodes` workers are drained at once, because predictions can be wrong.
+//! Kubernetes calls it draining a node. Its tasks move with the work that was done on them, its
+//! containers within their disruption budgets. It gets work again when it is back from its failure.
+//! At most `nodes` workers are drained at once, because predictions can be wrong.
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::ids::NodeId;

@@ -1,4 +1,5 @@
-//! Shared code of Envoy's two outlier detectors: the limit on ejections, their growing length, and the sweeps that end them.
+//! Shared code of Envoy's two outlier detectors: the limit on ejections, their growing length, and
+//! the sweeps that end them.
 //!
 //! A worker returns at a sweep, not when its time is over. Envoy's panic mode is left out.
 
@@ -43,7 +44,8 @@ pub(super) struct Ejections {
 }
 
 impl Ejections {
-    /// Creates the state from `values`, which must include the five parameters defined in this module.
+    /// Creates the state from `values`, which must include the five parameters defined in this
+    /// module.
     pub fn new(values: KeyedValues<'_>) -> Self {
         let interval = values.duration("interval");
         let base = values.duration("base");

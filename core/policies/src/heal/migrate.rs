@@ -1,7 +1,8 @@
 //! Migration: moves tasks from the busiest worker to others, preserving their progress.
 //!
-//! Eager, Lazowska and Zahorjan (1986) call this sender-initiated load sharing. Half of the difference to the emptiest worker moves,
-//! the newest tasks first. The budget is `tasks` in each `interval`.
+//! Eager, Lazowska and Zahorjan (1986) call this sender-initiated load sharing. Half of the
+//! difference to the emptiest worker moves, the newest tasks first. The budget is `tasks` in each
+//! `interval`.
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::clock::{Duration, Time};

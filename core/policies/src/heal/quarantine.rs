@@ -1,7 +1,9 @@
-//! Quarantine: a task that was running on `strikes` workers when they were lost is not dispatched again.
+//! Quarantine: a task that was running on `strikes` workers when they were lost is not dispatched
+//! again.
 //!
-//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. The rule limits how often a task is requeued. A harmless task that
-//! shares its workers with a poisonous one may be caught too.
+//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. The rule limits how often
+//! a task is requeued. A harmless task that shares its workers with a poisonous one may be caught
+//! too.
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::policy::{Entry, Measure, Param};

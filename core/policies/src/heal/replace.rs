@@ -1,6 +1,8 @@
 //! Replacement: a worker that stays down is taken out of service, and a new one of its kind joins.
 //!
-//! The model is Cluster API's machine health check. `after` covers both the grace period and the time to provision a machine. The budget is a stock of machines for the whole run, so a network fault cannot trigger endless replacements.
+//! The model is Cluster API's machine health check. `after` covers both the grace period and the
+//! time to provision a machine. The budget is a stock of machines for the whole run, so a network
+//! fault cannot trigger endless replacements.
 
 use super::{Context, Healer, Remedy, Signal};
 use std::collections::VecDeque;

@@ -1,8 +1,9 @@
 //! Restart with backoff: a worker that was declared dead is restarted, later each time.
 //!
-//! Kubernetes waits 10, 20, 40 seconds and so on up to `cap`, and starts from `base` again after a quiet `window`. The budget is that
-//! of an Erlang supervisor: at most `restarts` within `window` over all workers, and further ones wait. A worker that was only slow
-//! to answer is restarted too, and loses its work.
+//! Kubernetes waits 10, 20, 40 seconds and so on up to `cap`, and starts from `base` again after a
+//! quiet `window`. The budget is that of an Erlang supervisor: at most `restarts` within `window`
+//! over all workers, and further ones wait. A worker that was only slow to answer is restarted too,
+//! and loses its work.
 
 use super::{Context, Healer, Remedy, Signal};
 use std::collections::VecDeque;

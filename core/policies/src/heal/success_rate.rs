@@ -1,7 +1,9 @@
-//! Envoy's outlier detection by success rate: at each sweep, workers far below the mean are ejected.
+//! Envoy's outlier detection by success rate: at each sweep, workers far below the mean are
+//! ejected.
 //!
-//! The threshold is the mean less `deviations` standard deviations, among at least `hosts` workers with `volume` answers each. A
-//! failure of all workers ejects none. Two bad workers of five raise the deviation so much that both stay.
+//! The threshold is the mean less `deviations` standard deviations, among at least `hosts` workers
+//! with `volume` answers each. A failure of all workers ejects none. Two bad workers of five raise
+//! the deviation so much that both stay.
 
 use super::ejection::{
     BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW,
@@ -58,7 +60,8 @@ impl SuccessRate {
         }
     }
 
-    /// Returns the success-rate threshold in percent and the workers below it, given (answers, errors) per worker. Returns `None` if too few workers have enough answers.
+    /// Returns the success-rate threshold in percent and the workers below it, given (answers,
+    /// errors) per worker. Returns `None` if too few workers have enough answers.
     pub fn outliers(&self, counts: &[(u32, u32)]) -> Option<(f64, Vec<usize>)> {
         let judged = counts.iter().enumerate().filter(|(_, (answers, _))| *answers >= self.volume);
         let rates: Vec<_> = judged

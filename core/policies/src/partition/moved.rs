@@ -1,11 +1,14 @@
-//! The expected share of uniformly spread keys that move when the node count changes from `from` to `to`. Both are at least 1; when the count shrinks, the last nodes leave.
+//! The expected share of uniformly spread keys that move when the node count changes from `from` to
+//! `to`. Both are at least 1; when the count shrinks, the last nodes leave.
 
-/// Returns the share moved by a ring with many points, rendezvous or jump hashing: only the keys of the nodes that join or leave.
+/// Returns the share moved by a ring with many points, rendezvous or jump hashing: only the keys of
+/// the nodes that join or leave.
 pub fn consistent(from: u32, to: u32) -> f64 {
     f64::from(from.abs_diff(to)) / f64::from(from.max(to))
 }
 
-/// Returns the share moved by modulo hashing. A key stays if both remainders are equal, which holds for min(`from`, `to`) out of every lcm(`from`, `to`) keys.
+/// Returns the share moved by modulo hashing. A key stays if both remainders are equal, which holds
+/// for min(`from`, `to`) out of every lcm(`from`, `to`) keys.
 pub fn modulo(from: u32, to: u32) -> f64 {
     let mut divisor = from;
     let mut rest = to;
@@ -17,7 +20,8 @@ pub fn modulo(from: u32, to: u32) -> f64 {
     1.0 - f64::from(divisor) / f64::from(from.max(to))
 }
 
-/// Returns the share moved when the keys are divided into equal ranges again. A node keeps the overlap of its old and new range.
+/// Returns the share moved when the keys are divided into equal ranges again. A node keeps the
+/// overlap of its old and new range.
 pub fn even_ranges(from: u32, to: u32) -> f64 {
     let smaller = u64::from(from.min(to));
     let larger = u64::from(from.max(to));
@@ -26,7 +30,8 @@ pub fn even_ranges(from: u32, to: u32) -> f64 {
     1.0 - unmoved as f64 / (smaller * larger) as f64
 }
 
-/// Returns the share moved when each new node takes half of one of the equal ranges, or `None` if there are more new nodes than ranges.
+/// Returns the share moved when each new node takes half of one of the equal ranges, or `None` if
+/// there are more new nodes than ranges.
 pub fn split_ranges(from: u32, to: u32) -> Option<f64> {
     match to.checked_sub(from) {
         Some(added) => (added <= from).then(|| f64::from(added) / 2.0 / f64::from(from)),
@@ -34,7 +39,8 @@ pub fn split_ranges(from: u32, to: u32) -> Option<f64> {
     }
 }
 
-/// Returns the share moved when `slots` slots (at least 1) are spread as evenly as possible with the fewest moves.
+/// Returns the share moved when `slots` slots (at least 1) are spread as evenly as possible with
+/// the fewest moves.
 pub fn slots(from: u32, to: u32, slots: u32) -> f64 {
     let held = |node: u32, nodes: u32| slots / nodes + u32::from(node < slots % nodes);
     let unmoved: u32 = (0..from.min(to)).map(|node| held(node, from).min(held(node, to))).sum();

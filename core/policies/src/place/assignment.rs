@@ -1,6 +1,9 @@
-//! Optimal assignment: matches the first queued tasks to the nodes with free capacity, one each, minimising total running time.
+//! Optimal assignment: matches the first queued tasks to the nodes with free capacity, one each,
+//! minimising total running time.
 //!
-//! The Hungarian method of Kuhn (1955) and Munkres (1957) finds the optimal one-to-one matching without a search. The cost of each feasible pair is its running time. Later tasks are ignored, as is the possibility that a node takes several tasks; generalised assignment covers those.
+//! The Hungarian method of Kuhn (1955) and Munkres (1957) finds the optimal one-to-one matching
+//! without a search. The cost of each feasible pair is its running time. Later tasks are ignored,
+//! as is the possibility that a node takes several tasks; generalised assignment covers those.
 
 use super::mapping::run_time;
 use super::{Context, NodeState, Placement, Placer, Request};

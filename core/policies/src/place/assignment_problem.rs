@@ -1,4 +1,7 @@
-//! The assignment problem over all waiting tasks, shared by several policies: choose which tasks run now, and where, to minimise total running time. A task left waiting costs twice the longest possible running time, so running many tasks comes first. Only CPU is summed against capacity; the other resources are checked when a task is dispatched.
+//! The assignment problem over all waiting tasks, shared by several policies: choose which tasks
+//! run now, and where, to minimise total running time. A task left waiting costs twice the longest
+//! possible running time, so running many tasks comes first. Only CPU is summed against capacity;
+//! the other resources are checked when a task is dispatched.
 
 use super::batch::Plan;
 use super::{NodeState, Request};
@@ -49,12 +52,14 @@ impl<'a> AssignmentProblem<'a> {
         self.nodes.len()
     }
 
-    /// Returns a task's CPU demand in thousandths, raised to at least 1 so that every task has a size.
+    /// Returns a task's CPU demand in thousandths, raised to at least 1 so that every task has a
+    /// size.
     pub fn cpu_demand(&self, task: usize) -> u64 {
         u64::from(self.waiting[self.tasks[task]].demand.cpu).max(1)
     }
 
-    /// Returns a node's free CPU in thousandths, plus 1 for every task whose demand was raised from 0.
+    /// Returns a node's free CPU in thousandths, plus 1 for every task whose demand was raised
+    /// from 0.
     pub fn free_cpu(&self, node: usize) -> u64 {
         let zero_cpu_tasks =
             self.tasks.iter().filter(|task| self.waiting[**task].demand.cpu == 0).count();

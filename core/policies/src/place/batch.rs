@@ -1,6 +1,8 @@
-//! Batch placement: a plan for several waiting tasks, made at once and dispatched one task at a time.
+//! Batch placement: a plan for several waiting tasks, made at once and dispatched one task at a
+//! time.
 //!
-//! The remainder of an optimal plan is optimal for the remaining tasks, so the search is not repeated. A new plan is made when time advances or a task no longer fits.
+//! The remainder of an optimal plan is optimal for the remaining tasks, so the search is not
+//! repeated. A new plan is made when time advances or a task no longer fits.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use std::collections::VecDeque;

@@ -1,6 +1,9 @@
 //! Best fit: picks the node with the least free capacity after placing the task.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974). Free capacity is the sum of the free shares of each resource, as in Panigrahy et al. (2011); ties go to the first node. The approximation bounds are those of first fit. Finished tasks open gaps again, and the tightest gap is filled first, so that large gaps are preserved.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974). Free capacity is the sum of the free shares
+//! of each resource, as in Panigrahy et al. (2011); ties go to the first node. The approximation
+//! bounds are those of first fit. Finished tasks open gaps again, and the tightest gap is filled
+//! first, so that large gaps are preserved.
 
 use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};

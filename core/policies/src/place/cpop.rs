@@ -1,6 +1,10 @@
-//! CPOP, critical path on a processor: as HEFT, but the critical path stays on the node that runs it fastest.
+//! CPOP, critical path on a processor: as HEFT, but the critical path stays on the node that runs
+//! it fastest.
 //!
-//! Topcuoglu, Hariri and Wu (2002), section 4.3: a task's priority is the length of the longest path through it. The tasks with the highest priority form the critical path. They all go to the node that runs them fastest, so no data is transferred between them; other tasks go where they finish first. The ready task with the highest priority is scheduled next.
+//! Topcuoglu, Hariri and Wu (2002), section 4.3: a task's priority is the length of the longest
+//! path through it. The tasks with the highest priority form the critical path. They all go to the
+//! node that runs them fastest, so no data is transferred between them; other tasks go where they
+//! finish first. The ready task with the highest priority is scheduled next.
 
 use super::Placer;
 use super::plan::GraphPlanner;
@@ -22,7 +26,8 @@ mod tests {
     use crate::place::plan::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0 would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
+    /// Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0
+    /// would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
     #[test]
     fn the_critical_path_stays_on_the_fast_node() {
         assert_eq!(placed_nodes("cpop"), [0, 1, 1].map(NodeId));

@@ -1,7 +1,8 @@
 //! First fit: picks the lowest-numbered node with enough free capacity.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974): never more than ⌊1.7 OPT⌋ bins, and 11/9 OPT + 6/9 when the largest
-//! items come first (`decreasing`). Nodes are the bins, and tasks leave them again, which the theorems leave out.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974): never more than ⌊1.7 OPT⌋ bins, and 11/9
+//! OPT + 6/9 when the largest items come first (`decreasing`). Nodes are the bins, and tasks leave
+//! them again, which the theorems leave out.
 
 use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};

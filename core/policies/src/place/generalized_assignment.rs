@@ -1,6 +1,13 @@
-//! Generalised assignment: assigns waiting tasks to nodes up to their CPU capacity, minimising total running time.
+//! Generalised assignment: assigns waiting tasks to nodes up to their CPU capacity, minimising
+//! total running time.
 //!
-//! Fisher, Jaikumar and Van Wassenhove (1986): every task has a price (a Lagrange multiplier), each node solves a knapsack problem over the tasks whose price exceeds their cost there, and prices are adjusted until the nodes agree. Where they do not, the search branches over all nodes ([`switchyard_algorithms::optimize::generalized_assignment`]). The result is exact within a step budget. The prices give a bound, so each decision reports whether its plan is proved optimal, or else the optimality gap. Unlike the `assignment` policy, a node may get several tasks. Later tasks are ignored.
+//! Fisher, Jaikumar and Van Wassenhove (1986): every task has a price (a Lagrange multiplier), each
+//! node solves a knapsack problem over the tasks whose price exceeds their cost there, and prices
+//! are adjusted until the nodes agree. Where they do not, the search branches over all nodes
+//! ([`switchyard_algorithms::optimize::generalized_assignment`]). The result is exact within a step
+//! budget. The prices give a bound, so each decision reports whether its plan is proved optimal, or
+//! else the optimality gap. Unlike the `assignment` policy, a node may get several tasks. Later
+//! tasks are ignored.
 
 use super::Placer;
 use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};

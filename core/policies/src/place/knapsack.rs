@@ -1,6 +1,10 @@
 //! Knapsack: fills a node with the waiting tasks of maximum total weight.
 //!
-//! Martello and Toth (1990), chapter 2, solved by Pisinger's (1997) dynamic programming over states around the break item. The first node that fits any task is filled with the tasks of maximum total weight within its free CPU, then the next node. The search has a step budget, so each decision reports whether it is proved optimal. Only CPU is summed against capacity; the other resources are checked task by task.
+//! Martello and Toth (1990), chapter 2, solved by Pisinger's (1997) dynamic programming over states
+//! around the break item. The first node that fits any task is filled with the tasks of maximum
+//! total weight within its free CPU, then the next node. The search has a step budget, so each
+//! decision reports whether it is proved optimal. Only CPU is summed against capacity; the other
+//! resources are checked task by task.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::Budget;
@@ -71,7 +75,8 @@ mod tests {
     #[test]
     fn picks_the_set_with_the_largest_total_weight() {
         let sized = |id, cpu, weight| Request { weight, ..request(id, cpu) };
-        // A small instance of Garey and Johnson's observation that the densest item may be in no optimal solution.
+        // A small instance of Garey and Johnson's observation that the densest item may be in no
+        // optimal solution.
         let waiting = [sized(0, 6, 30), sized(1, 5, 20), sized(2, 5, 20)];
         let mut rng = Rng::stream(1, "place");
         let mut cx = Context {

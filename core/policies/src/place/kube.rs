@@ -1,11 +1,17 @@
-//! The kube-scheduler's rules, applied to tasks: among the nodes that fit the head of the queue, picks the one with the largest weighted sum of scores. Ties go to the first.
+//! The kube-scheduler's rules, applied to tasks: among the nodes that fit the head of the queue,
+//! picks the one with the largest weighted sum of scores. Ties go to the first.
 //!
-//! A task is treated as a pod that requests only CPU, memory and disk, so two scores apply. Each is from 0 to 100, and rates the node with the task added:
+//! A task is treated as a pod that requests only CPU, memory and disk, so two scores apply. Each is
+//! from 0 to 100, and rates the node with the task added:
 //!
-//! - `NodeResourcesFit`: the mean over CPU and memory of the fraction that would be free (`least`) or allocated (`most`), each rounded down to a hundredth;
-//! - `NodeResourcesBalancedAllocation`: 100 minus the standard deviation of the allocated percentages.
+//! - `NodeResourcesFit`: the mean over CPU and memory of the fraction that would be free (`least`)
+//!   or allocated (`most`), each rounded down to a hundredth;
+//! - `NodeResourcesBalancedAllocation`: 100 minus the standard deviation of the allocated
+//!   percentages.
 //!
-//! Resources that a node does not have are ignored. Labels, taints and affinities are not modelled, because tasks have none. [`switchyard_algorithms::kube`] is the full scheduler, and a test compares this module with it.
+//! Resources that a node does not have are ignored. Labels, taints and affinities are not modelled,
+//! because tasks have none. [`switchyard_algorithms::kube`] is the full scheduler, and a test
+//! compares this module with it.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::kube::{Plugin, Profile, SCORE_MAX, Strategy};
@@ -79,7 +85,8 @@ impl Kube {
     }
 }
 
-/// Returns the balanced-allocation score. The standard deviation of two fractions is half their difference, and that of one is zero.
+/// Returns the balanced-allocation score. The standard deviation of two fractions is half their
+/// difference, and that of one is zero.
 fn balance(mut fractions: impl Iterator<Item = f64>) -> i64 {
     let deviation = match (fractions.next(), fractions.next()) {
         (Some(first), Some(second)) => ((first - second) / 2.0).abs(),
@@ -147,7 +154,8 @@ mod tests {
         let even = NodeState { capacity, free: resources(3_000, 3_000), ..node(1, 10) };
         let kube = Kube { packs: false, fit_weight: 0, balanced_weight: 1 };
         let task = Request { demand: resources(1_000, 1_000), ..request(0, 1) };
-        // The allocated fractions would be 0.1 and 0.7 on the first node, and 0.8 and 0.8 on the second.
+        // The allocated fractions would be 0.1 and 0.7 on the first node, and 0.8 and 0.8 on the
+        // second.
         assert_eq!(kube.score(&lopsided, &task), 70);
         assert_eq!(kube.score(&even, &task), 100);
     }

@@ -1,6 +1,15 @@
-//! Linear programming relaxation and rounding: solves generalised assignment with divisible tasks, which is a linear program. Tasks that the solution does not split keep their node, and split tasks go wherever they fit.
+//! Linear programming relaxation and rounding: solves generalised assignment with divisible tasks,
+//! which is a linear program. Tasks that the solution does not split keep their node, and split
+//! tasks go wherever they fit.
 //!
-//! Shmoys and Tardos, *An Approximation Algorithm for the Generalized Assignment Problem* (1993), section 2, round the solution of this program. Here a task needs the same CPU on every node, so the program is a transportation problem, solved in integers ([`switchyard_algorithms::optimize::transport`]) without the simplex method. Split tasks are rounded one by one, in queue order, to the fastest node that fits them. The paper's matching is not used, because it may overfill nodes. The program's value is a bound, so each decision reports its optimality gap. There is no search, so the rule copes with task counts at which the exact rule runs out of steps.
+//! Shmoys and Tardos, *An Approximation Algorithm for the Generalized Assignment Problem* (1993),
+//! section 2, round the solution of this program. Here a task needs the same CPU on every node, so
+//! the program is a transportation problem, solved in integers
+//! ([`switchyard_algorithms::optimize::transport`]) without the simplex method. Split tasks are
+//! rounded one by one, in queue order, to the fastest node that fits them. The paper's matching is
+//! not used, because it may overfill nodes. The program's value is a bound, so each decision
+//! reports its optimality gap. There is no search, so the rule copes with task counts at which the
+//! exact rule runs out of steps.
 
 use super::Placer;
 use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
@@ -27,7 +36,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 /// The solver's step budget, far above what the largest window needs.
 const BUDGET: Budget = Budget(100_000_000);
 
-/// Number of fractional bits in the fixed-point cost, which is in microseconds per thousandth of a CPU.
+/// Number of fractional bits in the fixed-point cost, which is in microseconds per thousandth of a
+/// CPU.
 const FRACTION_BITS: u32 = 20;
 
 fn plan(problem: &AssignmentProblem) -> Option<Plan> {
@@ -82,7 +92,8 @@ mod tests {
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
         assert_eq!(candidates[0].verdict, Verdict::Proved);
-        // The bound runs all of the second task and 5/6 of the first, whose last sixth waits: 0.5 + 5/6 * 0.5 + 1/6 * 1 s.
+        // The bound runs all of the second task and 5/6 of the first, whose last sixth waits: 0.5 +
+        // 5/6 * 0.5 + 1/6 * 1 s.
         let (plan, candidates) =
             decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
         assert_eq!(plan.len(), 1);

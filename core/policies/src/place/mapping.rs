@@ -1,4 +1,6 @@
-//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window is mapped as if no more tasks will arrive, and the tasks that can start now are dispatched. Each decision computes a new mapping.
+//! Shared code of the heuristics for independent tasks on heterogeneous machines. The whole window
+//! is mapped as if no more tasks will arrive, and the tasks that can start now are dispatched. Each
+//! decision computes a new mapping.
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::list::{Rule, map};
@@ -46,7 +48,8 @@ impl Placer for Mapper {
     }
 }
 
-/// Returns the next task to dispatch under `rule`. Among the tasks that are first on their node and fit there now, it is the one with the earliest mapped start.
+/// Returns the next task to dispatch under `rule`. Among the tasks that are first on their node and
+/// fit there now, it is the one with the earliest mapped start.
 fn next_placement(
     rule: Rule,
     cx: &mut Context,
@@ -87,9 +90,11 @@ fn next_placement(
     Some(Placement { task, node })
 }
 
-/// Returns the microseconds that `node` needs to run `task` alone, or `NEVER` if the task cannot fit.
+/// Returns the microseconds that `node` needs to run `task` alone, or `NEVER` if the task cannot
+/// fit.
 pub(super) fn run_time(task: &Request, node: &NodeState) -> u64 {
-    // On a node without tasks, any used capacity is held by containers and is not worth waiting for.
+    // On a node without tasks, any used capacity is held by containers and is not worth waiting
+    // for.
     let is_idle = node.active == 0 && node.backlog.is_zero();
     let available = if is_idle { node.free } else { node.capacity };
     if available.fits(&task.demand) { node.time_for(task.work).0.min(NEVER / 2) } else { NEVER }

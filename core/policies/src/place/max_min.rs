@@ -1,8 +1,10 @@
-//! Max-min: the waiting task whose earliest completion time is the latest goes to its best node first.
+//! Max-min: the waiting task whose earliest completion time is the latest goes to its best node
+//! first.
 //!
-//! Maheswaran et al. (1999), section 4.2: as min-min, but the task whose earliest finish is the latest comes first, so
-//! that long tasks run alongside many short ones instead of after them. Ties go to the earlier task and to the first node.
-//! Only tasks that can start now are dispatched; each decision computes a new mapping.
+//! Maheswaran et al. (1999), section 4.2: as min-min, but the task whose earliest finish is the
+//! latest comes first, so that long tasks run alongside many short ones instead of after them. Ties
+//! go to the earlier task and to the first node. Only tasks that can start now are dispatched; each
+//! decision computes a new mapping.
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};

@@ -1,6 +1,11 @@
 //! Minimum-cost placement: packs the waiting tasks onto the cheapest set of idle nodes, exactly.
 //!
-//! The problem is the variable-sized bin packing of Friesen and Langston (1986), with several resources. Sets of nodes are enumerated by a lower bound on their cost, and the first set that fits all tasks is the cheapest ([`switchyard_algorithms::optimize::min_cost`]). A node costs its hourly price from the scenario, or nothing if it already has tasks. The search has a step budget, so each decision reports whether its plan is proved optimal, or else the optimality gap. Running times are ignored.
+//! The problem is the variable-sized bin packing of Friesen and Langston (1986), with several
+//! resources. Sets of nodes are enumerated by a lower bound on their cost, and the first set that
+//! fits all tasks is the cheapest ([`switchyard_algorithms::optimize::min_cost`]). A node costs its
+//! hourly price from the scenario, or nothing if it already has tasks. The search has a step
+//! budget, so each decision reports whether its plan is proved optimal, or else the optimality gap.
+//! Running times are ignored.
 
 use super::Placer;
 use super::batch::BatchPlacer;

@@ -1,6 +1,9 @@
 //! Min-min: the waiting task with the earliest completion time goes to its best node first.
 //!
-//! Maheswaran et al. (1999), section 4.1: find the node where each task would finish first, and assign the task that finishes earliest of all. That node is busy until then, and the step repeats for the remaining tasks. Ties go to the earlier task and to the first node. Only tasks that can start now are dispatched; each decision computes a new mapping.
+//! Maheswaran et al. (1999), section 4.1: find the node where each task would finish first, and
+//! assign the task that finishes earliest of all. That node is busy until then, and the step
+//! repeats for the remaining tasks. Ties go to the earlier task and to the first node. Only tasks
+//! that can start now are dispatched; each decision computes a new mapping.
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};

@@ -1,6 +1,9 @@
-//! Next fit: stays with the node that took the last task, and moves to the next when a task does not fit.
+//! Next fit: stays with the node that took the last task, and moves to the next when a task does
+//! not fit.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, with a single index as state. The paper never returns to an earlier bin; here tasks finish, so the search wraps around after the last node. It visits each node once, and keeps its position if no node fits.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, with a single index
+//! as state. The paper never returns to an earlier bin; here tasks finish, so the search wraps
+//! around after the last node. It visits each node once, and keeps its position if no node fits.
 
 use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};

@@ -1,4 +1,7 @@
-//! The node selection problem: pack all waiting tasks while minimising the cost of the idle nodes that they use. A node that already has tasks costs nothing. CPU, memory and disk all count, and nodes may differ. If not all waiting tasks fit, the problem is solved for the longest prefix of the queue that does.
+//! The node selection problem: pack all waiting tasks while minimising the cost of the idle nodes
+//! that they use. A node that already has tasks costs nothing. CPU, memory and disk all count, and
+//! nodes may differ. If not all waiting tasks fit, the problem is solved for the longest prefix of
+//! the queue that does.
 
 use super::batch::Plan;
 use super::{NodeState, Request};
@@ -18,7 +21,8 @@ pub(super) const PARAMS: &[Param] = &[Param {
 /// Search steps allowed for one plan, which take a few milliseconds.
 const BUDGET: u64 = 1_000_000;
 
-/// Returns the cheapest plan for the waiting tasks, where `cost` gives the cost of using an idle node.
+/// Returns the cheapest plan for the waiting tasks, where `cost` gives the cost of using an idle
+/// node.
 pub(super) fn cheapest_plan(
     waiting: &[Request],
     nodes: &[NodeState],
@@ -63,7 +67,8 @@ pub(super) fn cheapest_plan(
     None
 }
 
-/// Returns an equivalent assignment that uses the lowest-numbered nodes of each group of identical ones.
+/// Returns an equivalent assignment that uses the lowest-numbered nodes of each group of identical
+/// ones.
 fn canonicalize(bins: &[Node], assignment: &[usize]) -> Vec<usize> {
     let mut used: Vec<usize> = assignment.to_vec();
     used.sort_unstable();

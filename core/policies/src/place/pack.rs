@@ -7,7 +7,8 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::rng::Rng;
 
-/// Places `tasks`, a space-separated list of CPU demands, on three nodes with `capacity` CPUs. Returns each task's node, counted from 1. Panics if a task has to wait.
+/// Places `tasks`, a space-separated list of CPU demands, on three nodes with `capacity` CPUs.
+/// Returns each task's node, counted from 1. Panics if a task has to wait.
 pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
     let policy = PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
     let mut placer = policy.build();
@@ -36,7 +37,8 @@ pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
     assigned
 }
 
-/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task order, and the candidates of the first decision.
+/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task
+/// order, and the candidates of the first decision.
 pub(crate) fn decide(
     policy: &str,
     tasks: &[Request<'static>],

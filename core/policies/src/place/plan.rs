@@ -1,6 +1,11 @@
-//! Shared code of the policies for task graphs. The whole graph is scheduled once for the nodes that are up, and again when that set changes. Each node then gets its tasks in the order of the schedule.
+//! Shared code of the policies for task graphs. The whole graph is scheduled once for the nodes
+//! that are up, and again when that set changes. Each node then gets its tasks in the order of the
+//! schedule.
 //!
-//! The schedule accounts only for the declared work of the graph's tasks, so the run may fall behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node that fits. If nothing is running and the next scheduled task cannot start, for example because it was not admitted, the schedule is bypassed.
+//! The schedule accounts only for the declared work of the graph's tasks, so the run may fall
+//! behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node
+//! that fits. If nothing is running and the next scheduled task cannot start, for example because
+//! it was not admitted, the schedule is bypassed.
 
 use super::mapping::run_time;
 use super::{Context, NodeState, Placement, Placer, Request, TaskGraphInfo};
@@ -73,7 +78,8 @@ struct Tasks {
 struct Order {
     start: Vec<u64>,
     node: Vec<NodeId>,
-    /// The vertices of each node in execution order, indexed like the nodes that were up at planning time.
+    /// The vertices of each node in execution order, indexed like the nodes that were up at
+    /// planning time.
     queues: Vec<Vec<usize>>,
 }
 
@@ -141,7 +147,8 @@ impl Plan {
         placement
     }
 
-    /// Returns the planned start and placement of the earliest waiting task that fits its node, and is either next on that node or was dispatched before.
+    /// Returns the planned start and placement of the earliest waiting task that fits its node, and
+    /// is either next on that node or was dispatched before.
     fn planned(
         &self,
         order: &Order,
@@ -195,7 +202,9 @@ impl Tasks {
     }
 }
 
-/// Returns the nodes that `policy` picks for a test graph. Task 0 is independent and takes 6.4 s. Task 1 takes 6 s, and its output needs 1 s to reach task 2, which takes 1 s. The two nodes have speeds 1 and 2.
+/// Returns the nodes that `policy` picks for a test graph. Task 0 is independent and takes 6.4 s.
+/// Task 1 takes 6 s, and its output needs 1 s to reach task 2, which takes 1 s. The two nodes have
+/// speeds 1 and 2.
 #[cfg(test)]
 pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     use crate::place::PlacePolicy;

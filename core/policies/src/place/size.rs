@@ -5,12 +5,14 @@ use switchyard_base::ids::Resources;
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{Param, ParamKind, Values};
 
-/// Returns the largest share of `capacity` that `amount` takes of any resource that the node has, in thousandths.
+/// Returns the largest share of `capacity` that `amount` takes of any resource that the node has,
+/// in thousandths.
 pub(super) fn dominant_share(amount: &Resources, capacity: &Resources) -> i64 {
     shares(amount, capacity).max().unwrap_or(0)
 }
 
-/// Returns the sum of the shares of `capacity` that `amount` takes of each resource that the node has, in thousandths.
+/// Returns the sum of the shares of `capacity` that `amount` takes of each resource that the node
+/// has, in thousandths.
 pub(super) fn share_sum(amount: &Resources, capacity: &Resources) -> i64 {
     shares(amount, capacity).sum()
 }
@@ -59,7 +61,9 @@ impl TaskOrder {
         if self.decreasing { self.window } else { 1 }
     }
 
-    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are sorted by decreasing size relative to the largest node. Otherwise only the head of the queue is tried, so a task that does not fit blocks those behind it.
+    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are
+    /// sorted by decreasing size relative to the largest node. Otherwise only the head of the queue
+    /// is tried, so a task that does not fit blocks those behind it.
     pub fn task_indices(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
         let mut indices: Vec<usize> = (0..waiting.len().min(self.window())).collect();
         if self.decreasing {
@@ -79,7 +83,8 @@ impl TaskOrder {
     }
 }
 
-/// Returns the free shares of `node` after placing the task, in thousandths, summed over all resources.
+/// Returns the free shares of `node` after placing the task, in thousandths, summed over all
+/// resources.
 pub(super) fn free_share_after(node: &NodeState, request: &Request) -> i64 {
     let mut free = node.free;
     free.take(&request.demand);

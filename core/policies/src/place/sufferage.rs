@@ -1,6 +1,9 @@
 //! Sufferage: a node goes to the task that would lose most if it did not get it.
 //!
-//! Maheswaran et al. (1999), section 4.3: a task's sufferage is the difference between its best and second-best completion time over all nodes. Among the tasks that prefer the same node, the one with the highest sufferage gets it, and the others are reconsidered. Ties go to the earlier task and to the first node. Only tasks that can start now are dispatched.
+//! Maheswaran et al. (1999), section 4.3: a task's sufferage is the difference between its best and
+//! second-best completion time over all nodes. Among the tasks that prefer the same node, the one
+//! with the highest sufferage gets it, and the others are reconsidered. Ties go to the earlier task
+//! and to the first node. Only tasks that can start now are dispatched.
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};

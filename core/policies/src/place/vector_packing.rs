@@ -1,6 +1,12 @@
 //! Vector packing: packs the waiting tasks onto the fewest nodes, exactly, in CPU, memory and disk.
 //!
-//! Heuristics that pack one task at a time may use more nodes than necessary; Panigrahy et al. (2011) compare them with the exact packing. Here sets of nodes are enumerated by their number of idle nodes, and each is tested by a bin-by-bin search, as Korf (2003) does for one resource. The solver is [`switchyard_algorithms::optimize::min_cost`], which allows unequal and partly used nodes, unlike [`switchyard_algorithms::optimize::vector_packing`]. The search has a step budget, so each decision reports whether its plan is proved optimal. Nodes that already have tasks are not counted, and placed tasks never move.
+//! Heuristics that pack one task at a time may use more nodes than necessary; Panigrahy et al.
+//! (2011) compare them with the exact packing. Here sets of nodes are enumerated by their number of
+//! idle nodes, and each is tested by a bin-by-bin search, as Korf (2003) does for one resource. The
+//! solver is [`switchyard_algorithms::optimize::min_cost`], which allows unequal and partly used
+//! nodes, unlike [`switchyard_algorithms::optimize::vector_packing`]. The search has a step budget,
+//! so each decision reports whether its plan is proved optimal. Nodes that already have tasks are
+//! not counted, and placed tasks never move.
 
 use super::Placer;
 use super::batch::BatchPlacer;

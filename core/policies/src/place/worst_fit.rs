@@ -1,6 +1,8 @@
 //! Worst fit: picks the node with the most free capacity after placing the task.
 //!
-//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, no better than next fit. Free capacity is the sum of the free shares of each resource; ties go to the first node. The rule is included because it evens out the load on nodes.
+//! Johnson, *Fast Algorithms for Bin Packing* (1974): at most 2 OPT − 1 bins, no better than next
+//! fit. Free capacity is the sum of the free shares of each resource; ties go to the first node.
+//! The rule is included because it evens out the load on nodes.
 
 use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};

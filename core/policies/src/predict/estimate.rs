@@ -1,6 +1,10 @@
 //! Estimate: predicts the owner's estimate times a factor.
 //!
-//! Owners of batch jobs declare how long a job may run (the requested time in a workload log), and they overestimate. Mu'alem and Feitelson, *Utilization, Predictability, Workloads, and User Runtime Estimates in Scheduling the IBM SP2 with Backfilling* (2001), found that backfilling gains from doubling the estimates, which is what `factor` is for. A task without an estimate uses its true work. Estimates are not corrected from an owner's history.
+//! Owners of batch jobs declare how long a job may run (the requested time in a workload log), and
+//! they overestimate. Mu'alem and Feitelson, *Utilization, Predictability, Workloads, and User
+//! Runtime Estimates in Scheduling the IBM SP2 with Backfilling* (2001), found that backfilling
+//! gains from doubling the estimates, which is what `factor` is for. A task without an estimate
+//! uses its true work. Estimates are not corrected from an owner's history.
 
 use super::{Features, Predictor, to_duration};
 use switchyard_base::clock::Duration;

@@ -1,6 +1,8 @@
 //! Exact: the prediction is the task's true work.
 //!
-//! Textbooks assume this for shortest job first and similar disciplines; see Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5, where the bursts are given. Nothing is predicted. It is the baseline for the other predictors.
+//! Textbooks assume this for shortest job first and similar disciplines; see Silberschatz, Galvin
+//! and Gagne, *Operating System Concepts*, chapter 5, where the bursts are given. Nothing is
+//! predicted. It is the baseline for the other predictors.
 
 use super::{Features, Predictor};
 use switchyard_base::clock::Duration;

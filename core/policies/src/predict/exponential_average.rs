@@ -1,8 +1,10 @@
-//! Exponential average: predicts a weighted average of past task lengths, in which the newest counts most.
+//! Exponential average: predicts a weighted average of past task lengths, in which the newest
+//! counts most.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5: τ' = α t + (1 − α) τ, where t is the length of the
-//! task that was just done and τ what was predicted before, τ₀ at the start. α = 0 keeps τ₀ for ever, α = 1 repeats the last
-//! length. There is one τ for each class (or tenant, or one for all). A task's other attributes are not used.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5: τ' = α t + (1 − α) τ,
+//! where t is the length of the task that was just done and τ what was predicted before, τ₀ at the
+//! start. α = 0 keeps τ₀ for ever, α = 1 repeats the last length. There is one τ for each class (or
+//! tenant, or one for all). A task's other attributes are not used.
 
 use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor, to_duration};

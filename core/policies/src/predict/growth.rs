@@ -1,4 +1,5 @@
-//! Tests of how the cost of a prediction grows; see [`switchyard_support::growth`]. A predictor stores nothing about waiting tasks, so the sizes here count the tasks that it has learnt from.
+//! Tests of how the cost of a prediction grows; see [`switchyard_support::growth`]. A predictor
+//! stores nothing about waiting tasks, so the sizes here count the tasks that it has learnt from.
 
 use super::tests::{build_predictor, features};
 use super::{Features, Predict};
@@ -9,7 +10,8 @@ use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
 
 const STEPS: u64 = 50;
 
-/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test by its name.
+/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test
+/// by its name.
 #[test]
 fn decides() {
     for entry in Predict::TABLE {
@@ -29,7 +31,8 @@ fn decides() {
     }
 }
 
-/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
+/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test`
+/// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Predict::TABLE

@@ -1,8 +1,16 @@
 //! Recursive least squares: a linear regression of work on the attributes of tasks.
 //!
-//! Plackett (1950); Haykin, *Adaptive Filter Theory*, chapters 10 and 14. The work is predicted as θ·x, with x = (1, the owner's estimate, whether there is one, CPU, memory, disk, priority). θ minimises the weighted sum of squared errors over the completed tasks, with weights 1, λ, λ², ... from the newest, where λ is the parameter `forgetting`. A λ below 1 remembers about 1 / (1 − λ) tasks. The model is stored as the triangular matrix R and the vector z of R θ = z, and updated by Givens rotations. The usual recursion on an inverse matrix is equivalent in exact arithmetic, but loses precision.
+//! Plackett (1950); Haykin, *Adaptive Filter Theory*, chapters 10 and 14. The work is predicted as
+//! θ·x, with x = (1, the owner's estimate, whether there is one, CPU, memory, disk, priority). θ
+//! minimises the weighted sum of squared errors over the completed tasks, with weights 1, λ, λ²,
+//! ... from the newest, where λ is the parameter `forgetting`. A λ below 1 remembers about 1 / (1 −
+//! λ) tasks. The model is stored as the triangular matrix R and the vector z of R θ = z, and
+//! updated by Givens rotations. The usual recursion on an inverse matrix is equivalent in exact
+//! arithmetic, but loses precision.
 //!
-//! The fit is unreliable until there are as many tasks as unknowns. So `initial` is used for the first task, and predictions are clamped between half the shortest and twice the longest task seen. Times are in seconds.
+//! The fit is unreliable until there are as many tasks as unknowns. So `initial` is used for the
+//! first task, and predictions are clamped between half the shortest and twice the longest task
+//! seen. Times are in seconds.
 
 use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor, to_duration};
@@ -69,20 +77,24 @@ pub struct LinearModel<const N: usize> {
     z: [f64; N],
 }
 
-/// Initial diagonal of R. It is too small to bias the fit, and gives features that never occur a coefficient of zero.
+/// Initial diagonal of R. It is too small to bias the fit, and gives features that never occur a
+/// coefficient of zero.
 const INITIAL_DIAGONAL: f64 = 1e-8;
-/// Threshold below which a diagonal entry counts as zero, because its feature was forgotten or never seen.
+/// Threshold below which a diagonal entry counts as zero, because its feature was forgotten or
+/// never seen.
 const NEGLIGIBLE: f64 = 1e-150;
 
 impl<const N: usize> LinearModel<N> {
-    /// Creates a model whose R has `diagonal` on its diagonal. With 0 the fit is ordinary least squares.
+    /// Creates a model whose R has `diagonal` on its diagonal. With 0 the fit is ordinary least
+    /// squares.
     pub fn new(diagonal: f64) -> Self {
         let mut r = [[0.0; N]; N];
         (0..N).for_each(|index| r[index][index] = diagonal);
         Self { r, z: [0.0; N] }
     }
 
-    /// Adds the observation (`x`, `y`), after multiplying the weight of all earlier ones by `forgetting`.
+    /// Adds the observation (`x`, `y`), after multiplying the weight of all earlier ones by
+    /// `forgetting`.
     pub fn learn(&mut self, mut x: [f64; N], mut y: f64, forgetting: f64) {
         let decay = forgetting.sqrt();
         for row in 0..N {

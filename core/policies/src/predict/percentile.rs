@@ -1,6 +1,10 @@
 //! Percentile: the prediction is a percentile of the work of recent tasks.
 //!
-//! Cluster managers that prefer reserving too much to too little work this way; the recommender of Google's Autopilot (Rzadca et al. 2020) takes percentiles of recent usage. The prediction is the nearest-rank percentile of the last `window` lengths in the task's class (or tenant, or all tasks), or `initial` while there are none. 50 is the median, which no single long task can distort. Higher percentiles underestimate few tasks and overestimate most.
+//! Cluster managers that prefer reserving too much to too little work this way; the recommender of
+//! Google's Autopilot (Rzadca et al. 2020) takes percentiles of recent usage. The prediction is the
+//! nearest-rank percentile of the last `window` lengths in the task's class (or tenant, or all
+//! tasks), or `initial` while there are none. 50 is the median, which no single long task can
+//! distort. Higher percentiles underestimate few tasks and overestimate most.
 
 use super::per_scope::{PER, PerScope};
 use super::{Features, Predictor};

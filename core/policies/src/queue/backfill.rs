@@ -1,10 +1,18 @@
-//! Backfilling: tasks wait in arrival order, and the first ones hold reservations. A later task may jump ahead if that delays no reservation.
+//! Backfilling: tasks wait in arrival order, and the first ones hold reservations. A later task may
+//! jump ahead if that delays no reservation.
 //!
-//! Every scheduling pass (`watch`) starts from the machines' free resources and the predicted ends of their tasks ([`Plan`]). Existing reservations stay in place. Then, in arrival order, each task moves to its earliest possible slot, which is never later than its current one. The first task whose reservation begins now runs; if there is none, the first task without a reservation that fits into a gap runs.
+//! Every scheduling pass (`watch`) starts from the machines' free resources and the predicted ends
+//! of their tasks ([`Plan`]). Existing reservations stay in place. Then, in arrival order, each
+//! task moves to its earliest possible slot, which is never later than its current one. The first
+//! task whose reservation begins now runs; if there is none, the first task without a reservation
+//! that fits into a gap runs.
 //!
-//! When a task runs longer than predicted or a machine is lost, reservations may become infeasible. All of them are then remade in arrival order, and tasks may start later than promised.
+//! When a task runs longer than predicted or a machine is lost, reservations may become infeasible.
+//! All of them are then remade in arrival order, and tasks may start later than promised.
 //!
-//! Passes are incremental. A task can only move earlier if at least its demand became free somewhere since its last search. So no task searches after a task ends as predicted, and only small enough tasks search after one ends early.
+//! Passes are incremental. A task can only move earlier if at least its demand became free
+//! somewhere since its last search. So no task searches after a task ends as predicted, and only
+//! small enough tasks search after one ends early.
 
 mod profile;
 mod wait_list;
@@ -22,7 +30,8 @@ use wait_list::{WaitList, Waiting};
 
 #[derive(Clone)]
 pub(super) struct Backfill {
-    /// The waiting tasks in arrival order. An item's `mark` is its reserved start time plus 1, or 0 if it has no reservation.
+    /// The waiting tasks in arrival order. An item's `mark` is its reserved start time plus 1, or 0
+    /// if it has no reservation.
     waiting: WaitList,
     /// Number of tasks at the front of the queue that get a reservation.
     reservations: usize,
@@ -132,7 +141,8 @@ impl Backfill {
         self.set_slot(index, Some(earlier));
     }
 
-    /// Returns the first task without a reservation that can run now without delaying any reservation, and its node.
+    /// Returns the first task without a reservation that can run now without delaying any
+    /// reservation, and its node.
     fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.min_request().need());
         let index = self.waiting.find(self.front, |min_request| {

@@ -1,6 +1,13 @@
 //! Completely fair scheduling: the task that has run least, measured against its weight, runs next.
 //!
-//! Molnár's Linux scheduler (2007), as described by Arpaci-Dusseau and Arpaci-Dusseau, *Operating Systems: Three Easy Pieces*, chapter 9. A task's virtual runtime advances by the time it ran, times 1024 (the weight of nice 0), divided by its weight. The task with the lowest runs for its weighted share of `sched_latency` among all runnable tasks, but for at least `min_granularity`. A new task starts at the minimum virtual runtime, and a task returning from I/O at the larger of that and its own, so neither gets credit for the time it was away. Ties go to the earlier arrival, then to the lower ID. Wake-up preemption, groups and balancing between processors are not modelled.
+//! Molnár's Linux scheduler (2007), as described by Arpaci-Dusseau and Arpaci-Dusseau, *Operating
+//! Systems: Three Easy Pieces*, chapter 9. A task's virtual runtime advances by the time it ran,
+//! times 1024 (the weight of nice 0), divided by its weight. The task with the lowest runs for its
+//! weighted share of `sched_latency` among all runnable tasks, but for at least `min_granularity`.
+//! A new task starts at the minimum virtual runtime, and a task returning from I/O at the larger of
+//! that and its own, so neither gets credit for the time it was away. Ties go to the earlier
+//! arrival, then to the lower ID. Wake-up preemption, groups and balancing between processors are
+//! not modelled.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -59,7 +66,8 @@ struct Cfs {
     weights: u64,
     latency: Duration,
     granularity: Duration,
-    /// The highest virtual runtime at which a task started running. No task that has been queued since is below it.
+    /// The highest virtual runtime at which a task started running. No task that has been queued
+    /// since is below it.
     min_virtual_runtime: i64,
 }
 
@@ -70,12 +78,15 @@ impl Cfs {
         virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// Encodes `virtual_runtime` for `Item::mark`. The mark holds the virtual runtime minus the task's own work, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
+    /// Encodes `virtual_runtime` for `Item::mark`. The mark holds the virtual runtime minus the
+    /// task's own work, which stays constant while the task runs. It is stored as 2x + 1, because 0
+    /// means unset.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
         2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item)) + 1
     }
 
-    /// Returns a task's time slice: its weighted share of the latency against all waiting tasks, and at least the granularity.
+    /// Returns a task's time slice: its weighted share of the latency against all waiting tasks,
+    /// and at least the granularity.
     fn share(&self, item: &Item) -> Duration {
         let weight = u128::from(item.weight.max(1));
         let share = u128::from(self.latency.0) * weight / (weight + u128::from(self.weights));
@@ -153,7 +164,8 @@ mod tests {
             .collect()
     }
 
-    /// Operating Systems: Three Easy Pieces, chapter 9: nice −5 and 0 have the weights 3121 and 1024.
+    /// Operating Systems: Three Easy Pieces, chapter 9: nice −5 and 0 have the weights 3121
+    /// and 1024.
     #[test]
     fn slices_are_shares_of_the_latency() {
         let bars = run(

@@ -1,10 +1,12 @@
-//! Conservative backfilling: every waiting task gets a reservation on arrival, and a later one may jump ahead if that delays no reservation.
+//! Conservative backfilling: every waiting task gets a reservation on arrival, and a later one may
+//! jump ahead if that delays no reservation.
 //!
-//! Feitelson and Mu'alem Weil, *Utilization and Predictability in Scheduling the IBM SP2 with Backfilling* (1998). When
-//! tasks end earlier than predicted, those that wait move forward in the order of arrival, never back. No task starts later
-//! than it was first promised, as long as none outlives its prediction. The price: fewer gaps are filled than by EASY
-//! backfilling. `reservations` bounds how many tasks get a reservation, as in Maui's reservation depth; a plan for n tasks takes
-//! about n² steps.
+//! Feitelson and Mu'alem Weil, *Utilization and Predictability in Scheduling the IBM SP2 with
+//! Backfilling* (1998). When tasks end earlier than predicted, those that wait move forward in the
+//! order of arrival, never back. No task starts later than it was first promised, as long as none
+//! outlives its prediction. The price: fewer gaps are filled than by EASY backfilling.
+//! `reservations` bounds how many tasks get a reservation, as in Maui's reservation depth; a plan
+//! for n tasks takes about n² steps.
 
 use super::QueueDiscipline;
 use super::backfill::Backfill;
@@ -38,7 +40,9 @@ mod tests {
 
     #[test]
     fn early_completion_never_delays_a_reservation() {
-        // J3 is reserved at 10, and J4 from 4 to 10. J1 ends at 2 instead of 10. Replanning in arrival order would run J3 from 4 to 9 and J4 only then; instead J4 moves to 2, then J3 to 8.
+        // J3 is reserved at 10, and J4 from 4 to 10. J1 ends at 2 instead of 10. Replanning in
+        // arrival order would run J3 from 4 to 9 and J4 only then; instead J4 moves to 2, then J3
+        // to 8.
         let jobs = "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1";
         assert_eq!(promised_starts("conservative", 2, jobs), [Some(10), Some(4)]);
         assert_eq!(gantt("conservative", 2, jobs), "J1 0-2 J2 0-4 J4 2-8 J3 8-13");

@@ -1,13 +1,15 @@
 //! Dominant resource fairness: the tenant with the smallest dominant share goes first.
 //!
-//! Ghodsi et al., *Dominant Resource Fairness: Fair Allocation of Multiple Resource Types* (NSDI 2011), algorithm 1. A
-//! tenant's dominant share is the largest of its shares of processors, memory and disk of the whole cluster. Equalising it
-//! is max-min fairness for several resources: no tenant does better with a 1/n part of the cluster, with what another has, or
-//! by asking for what it does not need. With `weighted`, shares are divided by the tenant's weight (section 4.3), which is
-//! that of the task that waits first in its queue.
+//! Ghodsi et al., *Dominant Resource Fairness: Fair Allocation of Multiple Resource Types* (NSDI
+//! 2011), algorithm 1. A tenant's dominant share is the largest of its shares of processors, memory
+//! and disk of the whole cluster. Equalising it is max-min fairness for several resources: no
+//! tenant does better with a 1/n part of the cluster, with what another has, or by asking for what
+//! it does not need. With `weighted`, shares are divided by the tenant's weight (section 4.3),
+//! which is that of the task that waits first in its queue.
 //!
-//! The algorithm of the paper stops at the first task that does not fit; here its tenant is passed over until something
-//! changes, as Mesos does. Resources of which the cluster has none do not count.
+//! The algorithm of the paper stops at the first task that does not fit; here its tenant is passed
+//! over until something changes, as Mesos does. Resources of which the cluster has none do not
+//! count.
 
 use super::QueueDiscipline;
 use super::tenants::{Amounts, RECLAIM, Share, TenantQueues};
@@ -64,9 +66,11 @@ mod tests {
                 .map(|job| if job < "J6" { 'A' } else { 'B' })
                 .collect::<String>()
         };
-        // The initial tie goes to A. The tasks start in the order A B A B A, so A gets three and B two.
+        // The initial tie goes to A. The tasks start in the order A B A B A, so A gets three and B
+        // two.
         assert_eq!(started("drf"), "ABABA");
-        // Counting only processors, A continues until it has as many as B, which uses up the memory.
+        // Counting only processors, A continues until it has as many as B, which uses up the
+        // memory.
         assert_eq!(started("max_min"), "ABAAA");
     }
 

@@ -1,12 +1,16 @@
-//! EASY backfilling: the first waiting task gets a reservation, and a later one may jump ahead if that does not delay it.
+//! EASY backfilling: the first waiting task gets a reservation, and a later one may jump ahead if
+//! that does not delay it.
 //!
-//! Lifka, *The ANL/IBM SP Scheduling System* (1995); Mu'alem and Feitelson (2001) for the name and the analysis. Tasks need
-//! several processors and wait in the order of arrival. First come, first served lets processors idle while the first
-//! waits for enough of them; here any task that fits meanwhile runs, provided it is predicted to be done by the start that the
-//! first was promised, or leaves enough free then. Tasks further behind are promised nothing and may be overtaken. With
+//! Lifka, *The ANL/IBM SP Scheduling System* (1995); Mu'alem and Feitelson (2001) for the name and
+//! the analysis. Tasks need several processors and wait in the order of arrival. First come, first
+//! served lets processors idle while the first waits for enough of them; here any task that fits
+//! meanwhile runs, provided it is predicted to be done by the start that the first was promised, or
+//! leaves enough free then. Tasks further behind are promised nothing and may be overtaken. With
 //! several nodes the reservation is on the one where it begins earliest, ties going to the lowest.
 //!
-//! Task lengths come from the active predictor. A task that runs longer than predicted keeps running, and the first task starts later than promised. Killing such a task, as some systems do, is not modelled.
+//! Task lengths come from the active predictor. A task that runs longer than predicted keeps
+//! running, and the first task starts later than promised. Killing such a task, as some systems do,
+//! is not modelled.
 
 use super::QueueDiscipline;
 use super::backfill::Backfill;
@@ -28,7 +32,8 @@ mod tests {
 
     #[test]
     fn a_short_task_fills_the_gap_before_the_first() {
-        // Only 2 of the 4 processors are free until 10, and the head of the queue needs all of them.
+        // Only 2 of the 4 processors are free until 10, and the head of the queue needs all of
+        // them.
         assert_eq!(gantt("fcfs", 4, "0,10,c2 1,5,c4 2,8,c2"), "J1 0-10 J2 10-15 J3 15-23");
         assert_eq!(gantt("easy", 4, "0,10,c2 1,5,c4 2,8,c2"), "J1 0-10 J3 2-10 J2 10-15");
         assert_eq!(gantt("easy", 4, "0,10,c2 1,5,c4 2,9,c2"), "J1 0-10 J2 10-15 J3 15-24");
@@ -50,7 +55,8 @@ mod tests {
 
     #[test]
     fn a_task_that_outlives_its_prediction_delays_the_first() {
-        // J1 is estimated at 4 and takes 10. From 4 on it is expected to end imminently, so no task can backfill ahead of J2.
+        // J1 is estimated at 4 and takes 10. From 4 on it is expected to end imminently, so no task
+        // can backfill ahead of J2.
         assert_eq!(
             gantt("easy", 4, "0,10,c2,e4 1,5,c4 2,2,c2 5,3,c2"),
             "J1 0-10 J3 2-4 J2 10-15 J4 15-18"

@@ -1,11 +1,15 @@
 //! Earliest deadline first: the task whose deadline comes first runs, at every moment.
 //!
-//! Liu and Layland, *Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment* (1973), section 7; Horn
-//! (1974) and Dertouzos (1974) for tasks that arrive at any time: on one worker it meets all deadlines when any order
-//! does, and its largest lateness is the smallest there is. An arrival takes the worker only when its deadline is
-//! strictly earlier; ties go to the earlier arrival, then to the lower id. Tasks without a deadline come last.
+//! Liu and Layland, *Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment*
+//! (1973), section 7; Horn (1974) and Dertouzos (1974) for tasks that arrive at any time: on one
+//! worker it meets all deadlines when any order does, and its largest lateness is the smallest
+//! there is. An arrival takes the worker only when its deadline is strictly earlier; ties go to the
+//! earlier arrival, then to the lower id. Tasks without a deadline come last.
 //!
-//! A task that misses its deadline keeps its priority and continues (as with `abort_on_miss` set to false in other tools), so under overload one late task makes the next ones late. Aborting late tasks is not modelled. Without `preemptive` this is Jackson's rule, earliest due date, which is optimal when all tasks arrive together.
+//! A task that misses its deadline keeps its priority and continues (as with `abort_on_miss` set to
+//! false in other tools), so under overload one late task makes the next ones late. Aborting late
+//! tasks is not modelled. Without `preemptive` this is Jackson's rule, earliest due date, which is
+//! optimal when all tasks arrive together.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, time_key};

@@ -1,6 +1,7 @@
 //! First come, first served: tasks run to completion in the order in which they entered the queue.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. The algorithm is modelled in full.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. The algorithm is
+//! modelled in full.
 
 use super::{EnqueueReason, Item, QueueDiscipline, top_k};
 use std::collections::VecDeque;
@@ -21,7 +22,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone, Default)]
 struct Fcfs {
     waiting: VecDeque<Item>,
-    /// Invariant: tasks queued at or after this time are sorted by key, arrival and ID. Before it, a requeued task may be behind younger tasks that were queued at the same instant.
+    /// Invariant: tasks queued at or after this time are sorted by key, arrival and ID. Before it,
+    /// a requeued task may be behind younger tasks that were queued at the same instant.
     ordered_from: Time,
 }
 
@@ -56,7 +58,8 @@ impl QueueDiscipline for Fcfs {
     }
 
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        // Keys never decrease along the queue, so only tasks that tie with the `count`-th can belong further forward.
+        // Keys never decrease along the queue, so only tasks that tie with the `count`-th can
+        // belong further forward.
         let disordered = self
             .waiting
             .get(count.saturating_sub(1))

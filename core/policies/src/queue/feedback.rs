@@ -1,11 +1,14 @@
-//! Multilevel feedback without preemption: a task is demoted one level with every quantum that it uses up.
+//! Multilevel feedback without preemption: a task is demoted one level with every quantum that it
+//! uses up.
 //!
-//! Stallings, *Operating Systems: Internals and Design Principles*, chapter 9 (his FB). A task enters at the highest
-//! level; each level is first come, first served; the head of the highest level that is not empty runs for one quantum
-//! that nothing interrupts, and then goes to the end of the next level. A task with none waiting behind it goes on with a
-//! new quantum and is not demoted, which is needed to reproduce the book's table. A task that arrives as a quantum ends is queued first.
-//! On level i a quantum is `quantum` times `growth` to the power of i: 1 and 2 are the book's two versions. After an
-//! I/O a task returns to the end of its level. Raising tasks that have waited long on the lowest level is left out.
+//! Stallings, *Operating Systems: Internals and Design Principles*, chapter 9 (his FB). A task
+//! enters at the highest level; each level is first come, first served; the head of the highest
+//! level that is not empty runs for one quantum that nothing interrupts, and then goes to the end
+//! of the next level. A task with none waiting behind it goes on with a new quantum and is not
+//! demoted, which is needed to reproduce the book's table. A task that arrives as a quantum ends is
+//! queued first. On level i a quantum is `quantum` times `growth` to the power of i: 1 and 2 are
+//! the book's two versions. After an I/O a task returns to the end of its level. Raising tasks that
+//! have waited long on the lowest level is left out.
 
 use super::levels::{LEVELS_MAX, LevelPosition, Levels};
 use super::{EnqueueReason, Item, QueueDiscipline};

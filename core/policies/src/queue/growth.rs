@@ -1,4 +1,5 @@
-//! Tests of how the cost of a discipline's decision grows with the queue length; see [`switchyard_support::growth`].
+//! Tests of how the cost of a discipline's decision grows with the queue length; see
+//! [`switchyard_support::growth`].
 
 use super::one_worker::{item, parse_policy};
 use super::{Cluster, EnqueueReason, Held, Item, Machine, Queue, QueueDiscipline};
@@ -10,7 +11,8 @@ use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
 
 const STEPS: u64 = 50;
 
-/// Returns every discipline with default parameters, except that `conservative` is limited to 100 reservations, plus `priority` with aging.
+/// Returns every discipline with default parameters, except that `conservative` is limited to 100
+/// reservations, plus `priority` with aging.
 fn policies() -> Vec<String> {
     let spec = |key: &str| match key {
         "conservative" => r#"{"conservative": {"reservations": 100}}"#.to_owned(),
@@ -111,7 +113,8 @@ impl BusyMachine {
     }
 }
 
-/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test by its name.
+/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test
+/// by its name.
 #[test]
 fn decides() {
     for policy in policies() {
@@ -123,7 +126,8 @@ fn decides() {
     }
 }
 
-/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test` selects this test by its name.
+/// Checks that the cost of a decision does not rise sharply with the size. `cargo xtask test`
+/// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = policies().into_iter().map(|policy| Row { policy, window: 1 }).collect();

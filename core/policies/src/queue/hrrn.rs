@@ -1,9 +1,10 @@
 //! Highest response ratio next: the task with the largest (wait + work) / work runs to completion.
 //!
-//! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of a waiting task is
-//! (time waited + length) / length. It starts at 1 and grows, fastest for short tasks, so short ones are preferred and
-//! none starves. Time waited is what has passed since the task's arrival less what it ran. Ties go to the earlier
-//! arrival, then to the lower id. The length is taken as known; there is no preemption.
+//! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of
+//! a waiting task is (time waited + length) / length. It starts at 1 and grows, fastest for short
+//! tasks, so short ones are preferred and none starves. Time waited is what has passed since the
+//! task's arrival less what it ran. Ties go to the earlier arrival, then to the lower id. The
+//! length is taken as known; there is no preemption.
 
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -38,7 +39,9 @@ impl KineticOrder for Ratio {
     }
 }
 
-/// Returns the earliest time at which `behind` may overtake `ahead`. A ratio grows at the rate 1 / length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time from which a task counts as waiting.
+/// Returns the earliest time at which `behind` may overtake `ahead`. A ratio grows at the rate 1 /
+/// length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time from
+/// which a task counts as waiting.
 fn overtakes(now: Time, behind: &Item, ahead: &Item) -> Time {
     let waits_from = |item: &Item| item.arrival + item.done;
     let from = waits_from(behind);
@@ -60,7 +63,8 @@ fn waited(now: Time, item: &Item) -> u64 {
     now.since(item.arrival).saturating_sub(item.done).0
 }
 
-/// Orders tasks by decreasing response ratio. The comparison is exact, because it cross-multiplies waits and lengths. A task of zero length goes first.
+/// Orders tasks by decreasing response ratio. The comparison is exact, because it cross-multiplies
+/// waits and lengths. A task of zero length goes first.
 fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
     let cross =
         |item: &Item, other: &Item| u128::from(waited(now, item)) * u128::from(other.work.0);

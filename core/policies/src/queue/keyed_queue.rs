@@ -13,12 +13,14 @@ pub(super) const NEXT_BURST: Param = Param {
     kind: ParamKind::Flag { default: false },
 };
 
-/// A queue in which the smallest key runs first. Ties go to the earlier arrival, then to the lower ID.
+/// A queue in which the smallest key runs first. Ties go to the earlier arrival, then to the lower
+/// ID.
 #[derive(Clone)]
 pub(super) struct KeyedQueue {
     key: fn(&Item) -> i64,
     preemptive: bool,
-    /// Whether `Item::mark` holds the work that a task will have done at the end of its CPU burst, or 0 in its last burst.
+    /// Whether `Item::mark` holds the work that a task will have done at the end of its CPU burst,
+    /// or 0 in its last burst.
     marks_bursts: bool,
     waiting: TaskHeap,
 }
@@ -28,7 +30,8 @@ impl KeyedQueue {
         Box::new(Self { key, preemptive, marks_bursts: false, waiting: TaskHeap::default() })
     }
 
-    /// Creates a queue keyed by the remainder of each task's current CPU burst. Tasks that are already waiting when it is activated count as a single burst.
+    /// Creates a queue keyed by the remainder of each task's current CPU burst. Tasks that are
+    /// already waiting when it is activated count as a single burst.
     pub(super) fn by_next_burst(preemptive: bool) -> Box<dyn QueueDiscipline> {
         let key = |item: &Item| {
             if item.mark > 0 {

@@ -1,6 +1,9 @@
 //! Waiting tasks whose order changes as time passes: a kinetic tournament.
 //!
-//! Basch, Guibas and Hershberger, *Data Structures for Mobile Data* (1997). Tasks are compared in pairs, then the winners, up to the final, and every match stores when its result expires. Querying the winner replays only the expired matches. Adding or removing a task replays those on its path to the final. Both take logarithmic time on average.
+//! Basch, Guibas and Hershberger, *Data Structures for Mobile Data* (1997). Tasks are compared in
+//! pairs, then the winners, up to the final, and every match stores when its result expires.
+//! Querying the winner replays only the expired matches. Adding or removing a task replays those on
+//! its path to the final. Both take logarithmic time on average.
 
 use super::Item;
 use switchyard_base::clock::Time;
@@ -8,7 +11,8 @@ use switchyard_base::ids::TaskId;
 
 /// A time-dependent order that decides the matches.
 pub(super) trait KineticOrder: Clone + Send {
-    /// Returns whether `a` precedes `b` at `now`, and a later time until which that result is sure to hold.
+    /// Returns whether `a` precedes `b` at `now`, and a later time until which that result is sure
+    /// to hold.
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time);
 }
 
@@ -16,7 +20,9 @@ pub(super) trait KineticOrder: Clone + Send {
 pub(super) struct KineticTournament<O> {
     pub order: O,
     waiting: Vec<Item>,
-    /// The tournament tree. The final is at index 0, and match p is between the winners of 2p + 1 and 2p + 2. First-round matches are between neighbours in `waiting`. Invariant: no result expires later than those that it depends on.
+    /// The tournament tree. The final is at index 0, and match p is between the winners of 2p + 1
+    /// and 2p + 2. First-round matches are between neighbours in `waiting`. Invariant: no result
+    /// expires later than those that it depends on.
     matches: Vec<Match>,
 }
 
@@ -81,7 +87,8 @@ impl<O: KineticOrder> KineticTournament<O> {
         self.play(now, 0, 0, self.matches.len() + 1).map(|(winner, _)| winner)
     }
 
-    /// Returns the winner and expiry time of the match at `node`, which covers `count` tasks starting at index `first`.
+    /// Returns the winner and expiry time of the match at `node`, which covers `count` tasks
+    /// starting at index `first`.
     fn play(
         &mut self,
         now: Time,
@@ -120,7 +127,8 @@ pub(super) mod tests {
     use switchyard_base::clock::Duration;
     use switchyard_base::rng::Rng;
 
-    /// Asserts throughout a random run that `queue` offers the task found by a linear search. `expected_head` does the search, and `identify` maps the offered task to a comparable value.
+    /// Asserts throughout a random run that `queue` offers the task found by a linear search.
+    /// `expected_head` does the search, and `identify` maps the offered task to a comparable value.
     pub fn assert_matches_linear_search<K: Ord>(
         seed: u64,
         queue: &mut dyn QueueDiscipline,

@@ -1,16 +1,16 @@
 //! Least laxity first: the task with the least time to spare runs.
 //!
-//! Mok, *Fundamental Design Problems of Distributed Systems for the Hard-Real-Time Environment* (1983); Dertouzos and Mok
-//! (1989). The laxity of a task is deadline − now − remaining work. It shrinks while the task waits and stays while it
-//! runs, so a waiting task becomes the more urgent one: two tasks of equal laxity would take turns without end. Two
-//! parameters bound that:
+//! Mok, *Fundamental Design Problems of Distributed Systems for the Hard-Real-Time Environment*
+//! (1983); Dertouzos and Mok (1989). The laxity of a task is deadline − now − remaining work. It
+//! shrinks while the task waits and stays while it runs, so a waiting task becomes the more urgent
+//! one: two tasks of equal laxity would take turns without end. Two parameters bound that:
 //!
 //! - `tick`: the running task is compared anew only when an arrival comes or a tick is over;
 //! - `hysteresis`: a waiting task takes over only when its laxity is smaller by more than this.
 //!
-//! Ties leave the running task where it is, then go to the earlier arrival, then to the lower id. Tasks without a deadline
-//! come last. On one worker it meets all deadlines that can be met, provided that ticks are short; the laxity is that on a worker
-//! of speed 1.
+//! Ties leave the running task where it is, then go to the earlier arrival, then to the lower id.
+//! Tasks without a deadline come last. On one worker it meets all deadlines that can be met,
+//! provided that ticks are short; the laxity is that on a worker of speed 1.
 
 use super::keyed_queue::time_key;
 use super::kinetic::{KineticOrder, KineticTournament};
@@ -55,7 +55,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[derive(Clone)]
 struct LeastLaxity {
-    /// The waiting tasks. `Item::mark` is 0 for a waiting task, [`RUNNING`] for a running one, and [`ran_until_mark`] for one that was requeued at the end of a tick.
+    /// The waiting tasks. `Item::mark` is 0 for a waiting task, [`RUNNING`] for a running one, and
+    /// [`ran_until_mark`] for one that was requeued at the end of a tick.
     waiting: KineticTournament<Laxity>,
     tick: Duration,
 }
@@ -66,7 +67,8 @@ fn ran_until_mark(now: Time) -> i64 {
     -1 - time_key(now)
 }
 
-/// The order by laxity. All waiting tasks lose laxity at the same rate, so their order only changes just after a tick has ended.
+/// The order by laxity. All waiting tasks lose laxity at the same rate, so their order only changes
+/// just after a tick has ended.
 #[derive(Clone)]
 struct Laxity {
     hysteresis: Duration,

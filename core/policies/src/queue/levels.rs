@@ -1,6 +1,9 @@
-//! The levels of a multilevel queue, highest first. Each level is ordered by a sequence number called the turn.
+//! The levels of a multilevel queue, highest first. Each level is ordered by a sequence number
+//! called the turn.
 //!
-//! A task's position (its level, the slices that it has used there, and its turn) is packed into `Item::mark`. A preempted task therefore returns to exactly its old position, even if others were inserted before it meanwhile.
+//! A task's position (its level, the slices that it has used there, and its turn) is packed into
+//! `Item::mark`. A preempted task therefore returns to exactly its old position, even if others
+//! were inserted before it meanwhile.
 
 use super::Item;
 use std::collections::VecDeque;
@@ -132,8 +135,9 @@ impl Levels {
         self.levels.iter().flat_map(|level| &level.waiting)
     }
 
-    /// Moves all tasks to the end of the highest level, the lowest level first, and gives each a fresh slice. Returns
-    /// by how much that moved the turns of each level, those of tasks that run included.
+    /// Moves all tasks to the end of the highest level, the lowest level first, and gives each a
+    /// fresh slice. Returns by how much that moved the turns of each level, those of tasks that run
+    /// included.
     pub fn raise_all(&mut self) -> Vec<i64> {
         let mut shifts = vec![0; self.levels.len()];
         let mut highest = std::mem::take(&mut self.levels[0]);

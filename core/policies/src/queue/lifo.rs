@@ -1,7 +1,8 @@
 //! Last in, first out: the newest task runs first, to completion.
 //!
-//! Maurer, *Fail at Scale* (2015). Under overload the oldest tasks are those whose clients have left, and the newest can still be
-//! answered in time. With `above`, the queue is first come, first served while no more than that many tasks wait: adaptive LIFO.
+//! Maurer, *Fail at Scale* (2015). Under overload the oldest tasks are those whose clients have
+//! left, and the newest can still be answered in time. With `above`, the queue is first come, first
+//! served while no more than that many tasks wait: adaptive LIFO.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;

@@ -1,11 +1,12 @@
 //! Lottery: for every quantum a ticket is drawn among all waiting tasks, and its holder runs.
 //!
-//! Waldspurger and Weihl, *Lottery Scheduling: Flexible Proportional-Share Resource Management* (1994). A task holds
-//! as many tickets as its weight. Tickets are laid out by task id; the draw, modulo their number, selects one; the
-//! winner is the first task whose tickets, added to those before it, exceed it. On average a task runs for its share
-//! of the tickets, and no task with a ticket starves. A task that ends within its quantum frees the processor at once.
-//! Draws may be recorded (`draws`); after them, and without any, they come from the run's random stream. Ticket transfers,
-//! currencies and compensation tickets are left out.
+//! Waldspurger and Weihl, *Lottery Scheduling: Flexible Proportional-Share Resource Management*
+//! (1994). A task holds as many tickets as its weight. Tickets are laid out by task id; the draw,
+//! modulo their number, selects one; the winner is the first task whose tickets, added to those
+//! before it, exceed it. On average a task runs for its share of the tickets, and no task with a
+//! ticket starves. A task that ends within its quantum frees the processor at once. Draws may be
+//! recorded (`draws`); after them, and without any, they come from the run's random stream. Ticket
+//! transfers, currencies and compensation tickets are left out.
 
 use super::tickets::Tickets;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -67,7 +68,8 @@ struct Lottery {
 }
 
 impl Lottery {
-    /// Returns the holder of the next winning ticket. The draw is kept across repeated calls, even if tasks are added or removed.
+    /// Returns the holder of the next winning ticket. The draw is kept across repeated calls, even
+    /// if tasks are added or removed.
     fn winner(&mut self) -> Option<TaskId> {
         if self.waiting.is_empty() {
             return None;
@@ -92,7 +94,8 @@ fn tickets(item: &Item) -> u64 {
 }
 
 impl QueueDiscipline for Lottery {
-    /// Adds a task. After failures a worker may receive two attempts at one task; only the later is kept.
+    /// Adds a task. After failures a worker may receive two attempts at one task; only the later is
+    /// kept.
     fn enqueue(&mut self, _now: Time, item: Item, _reason: EnqueueReason) {
         let other = self.remove(item.task).filter(|other| other.attempt > item.attempt);
         let item = other.unwrap_or(item);
@@ -124,7 +127,8 @@ impl QueueDiscipline for Lottery {
         self.waiting.values().any(predicate)
     }
 
-    /// Returns the negated ticket count, so that the task with the most tickets has the smallest key.
+    /// Returns the negated ticket count, so that the task with the most tickets has the smallest
+    /// key.
     fn key(&self, _now: Time, item: &Item) -> i64 {
         -(tickets(item) as i64)
     }

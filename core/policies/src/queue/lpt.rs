@@ -1,8 +1,10 @@
-//! Longest processing time first: whenever a worker is free, the waiting task with the most work runs to completion.
+//! Longest processing time first: whenever a worker is free, the waiting task with the most work
+//! runs to completion.
 //!
-//! Graham, *Bounds on Multiprocessing Timing Anomalies* (1969): with all tasks at hand in one central queue for m equal
-//! workers, the makespan is within a factor of 4/3 − 1/(3m) of the shortest possible time. Ties go to the earlier arrival, then to the
-//! lower id. With one worker it is the worst order for the mean wait.
+//! Graham, *Bounds on Multiprocessing Timing Anomalies* (1969): with all tasks at hand in one
+//! central queue for m equal workers, the makespan is within a factor of 4/3 − 1/(3m) of the
+//! shortest possible time. Ties go to the earlier arrival, then to the lower id. With one worker it
+//! is the worst order for the mean wait.
 
 use super::QueueDiscipline;
 use super::keyed_queue::KeyedQueue;

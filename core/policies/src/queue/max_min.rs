@@ -1,6 +1,13 @@
-//! Weighted max-min fair share: the tenant that holds the fewest processors for its weight goes first.
+//! Weighted max-min fair share: the tenant that holds the fewest processors for its weight goes
+//! first.
 //!
-//! Bertsekas and Gallager, *Data Networks*, section 6.5; Hadoop's fair scheduler applies it to the tenants of a cluster. Serving the smallest share first leads to the allocation in which no tenant can gain except at the cost of one that has no more. Tenants with small demands get what they want, and the others share the rest by weight. Only processors count, like time on whole machines in other systems; see dominant resource fairness for several resources. A tenant's weight is that of the first task in its queue. With `reclaim`, each tenant's weighted share is guaranteed. Other minimum shares and hierarchies of tenants are not modelled.
+//! Bertsekas and Gallager, *Data Networks*, section 6.5; Hadoop's fair scheduler applies it to the
+//! tenants of a cluster. Serving the smallest share first leads to the allocation in which no
+//! tenant can gain except at the cost of one that has no more. Tenants with small demands get what
+//! they want, and the others share the rest by weight. Only processors count, like time on whole
+//! machines in other systems; see dominant resource fairness for several resources. A tenant's
+//! weight is that of the first task in its queue. With `reclaim`, each tenant's weighted share is
+//! guaranteed. Other minimum shares and hierarchies of tenants are not modelled.
 
 use super::QueueDiscipline;
 use super::tenants::{RECLAIM, Share, TenantQueues};
@@ -32,7 +39,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 mod tests {
     use crate::queue::one_machine::gantt;
 
-    /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks, weight).
+    /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks,
+    /// weight).
     fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
         let demand = |(tenant, (tasks, weight)): (usize, &(usize, u32))| {
             vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks]

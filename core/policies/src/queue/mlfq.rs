@@ -1,24 +1,30 @@
-//! Multilevel feedback queue: tasks that use up their slices are demoted, so that short and interactive ones stay on top.
+//! Multilevel feedback queue: tasks that use up their slices are demoted, so that short and
+//! interactive ones stay on top.
 //!
-//! Corbató, Merwin-Daggett and Daley (1962); the rules are those of Arpaci-Dusseau and Arpaci-Dusseau, *Operating
-//! Systems: Three Easy Pieces*, chapter 8, as implemented in the book's simulator:
+//! Corbató, Merwin-Daggett and Daley (1962); the rules are those of Arpaci-Dusseau and
+//! Arpaci-Dusseau, *Operating Systems: Three Easy Pieces*, chapter 8, as implemented in the book's
+//! simulator:
 //!
-//! - A task enters at the end of the highest level. The head of the highest level that is not empty runs, at every
-//!   moment: an arrival on a higher level preempts at once, and the preempted task stays at the head of its level with what
-//!   is left of its slice.
-//! - Only running uses a slice up. Then the task goes to the end; after `allotment` slices on a level it goes one level
-//!   down, never below the lowest, to slices of that level's `quantum`.
-//! - After an I/O a task returns to the end of its level, or to its head with `iobump`. What it has used of slice and
-//!   allotment is kept, unless `stay` is set, which resets both. An I/O at the very end of a slice counts as a
-//!   slice used up.
-//! - At every multiple of `boost`, before the arrivals of that moment, every task goes to the end of the highest level,
-//!   the lowest level first, with a fresh slice and allotment; running tasks and those in I/O get both too.
+//! - A task enters at the end of the highest level. The head of the highest level that is not empty
+//!   runs, at every moment: an arrival on a higher level preempts at once, and the preempted task
+//!   stays at the head of its level with what is left of its slice.
+//! - Only running uses a slice up. Then the task goes to the end; after `allotment` slices on a
+//!   level it goes one level down, never below the lowest, to slices of that level's `quantum`.
+//! - After an I/O a task returns to the end of its level, or to its head with `iobump`. What it has
+//!   used of slice and allotment is kept, unless `stay` is set, which resets both. An I/O at the
+//!   very end of a slice counts as a slice used up.
+//! - At every multiple of `boost`, before the arrivals of that moment, every task goes to the end
+//!   of the highest level, the lowest level first, with a fresh slice and allotment; running tasks
+//!   and those in I/O get both too.
 //!
-//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted task goes to the end of its
-//! level and later gets a fresh slice. A level in `fcfs_levels` or `sjf_levels` has no quantum: a task leaves it only when it is
-//! done, and is interrupted only by higher levels. An SJF level runs the least remaining work first.
+//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted
+//! task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or
+//! `sjf_levels` has no quantum: a task leaves it only when it is done, and is interrupted only by
+//! higher levels. An SJF level runs the least remaining work first.
 //!
-//! If a list of quanta or allotments is shorter than the number of levels, its last entry applies to the rest. An empty list means the default, and extra entries are ignored. Under late binding, a boost affects a running task when it returns to the queue.
+//! If a list of quanta or allotments is shorter than the number of levels, its last entry applies
+//! to the rest. An empty list means the default, and extra entries are ignored. Under late binding,
+//! a boost affects a running task when it returns to the queue.
 
 use super::levels::{LEVELS_MAX, LevelPosition, Levels, SPENT_MAX, TURN_MAX, raised};
 use super::task_heap::TaskHeap;
@@ -126,7 +132,8 @@ pub enum LevelDiscipline {
 }
 
 impl LevelDiscipline {
-    /// Returns the discipline of `level` (0 is the highest), given the values of `mlfq`'s parameters. A level in both `fcfs_levels` and `sjf_levels` is SJF.
+    /// Returns the discipline of `level` (0 is the highest), given the values of `mlfq`'s
+    /// parameters. A level in both `fcfs_levels` and `sjf_levels` is SJF.
     pub fn for_level<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
         let is_listed = |value: &Value| matches!(value, Value::Integers(levels) if levels.contains(&(level as i64 + 1)));
         ENTRY.params.iter().zip(values).fold(Self::RoundRobin, |order, (param, value)| match param
@@ -139,7 +146,8 @@ impl LevelDiscipline {
     }
 }
 
-/// The `slices_spent` value that marks a running task on an SJF level, where slices are not counted.
+/// The `slices_spent` value that marks a running task on an SJF level, where slices are not
+/// counted.
 const RUNNING: i64 = SPENT_MAX;
 
 #[derive(Clone)]
@@ -195,7 +203,8 @@ impl Mlfq {
         self.waiting.first().is_none_or(is_higher).then_some(index)
     }
 
-    /// Returns the task's position, clamped to an existing level because another leader may have written the mark.
+    /// Returns the task's position, clamped to an existing level because another leader may have
+    /// written the mark.
     fn position_of(&self, item: &Item) -> LevelPosition {
         let position = LevelPosition::from_item(item);
         LevelPosition { level: position.level.min(self.waiting.lowest()), ..position }
@@ -259,7 +268,8 @@ impl QueueDiscipline for Mlfq {
     fn key(&self, _now: Time, item: &Item) -> i64 {
         let position = self.position_of(item);
         match self.order[position.level] {
-            // A running task gets the smallest key of its level, so that no task of that level preempts it.
+            // A running task gets the smallest key of its level, so that no task of that level
+            // preempts it.
             LevelDiscipline::Sjf if position.slices_spent == RUNNING => {
                 LevelPosition { turn: 0, ..position }.key()
             }
@@ -399,7 +409,8 @@ mod tests {
         let jobs = "0,9,i1:2 0,12";
         let without_stay = r#"{"mlfq": {"num_queues": 2, "quantum": "2us"}}"#;
         let with_stay = r#"{"mlfq": {"num_queues": 2, "quantum": "2us", "stay": true}}"#;
-        // P1's second burst uses up its slice, so it is demoted to P2's level and has to wait for P2's slices to end.
+        // P1's second burst uses up its slice, so it is demoted to P2's level and has to wait for
+        // P2's slices to end.
         assert_eq!(
             gantt(without_stay, jobs),
             "P1 0-1 P2 1-3 P1 3-4 P2 4-8 P1 8-9 P2 9-13 P1 13-14 P2 14-16 P1 16-17 P1 19-20 P1 22-23 P1 25-26 P1 28-29"

@@ -1,6 +1,9 @@
-//! A test harness that runs a cluster-aware discipline on one machine with several processors. It takes jobs and returns a Gantt chart, both as text. No task is preempted.
+//! A test harness that runs a cluster-aware discipline on one machine with several processors. It
+//! takes jobs and returns a Gantt chart, both as text. No task is preempted.
 //!
-//! A job is `arrival,work` in microseconds, followed by optional attributes: `c3` processors, `m4` memory, `u1` tenant, `w2` weight, `e9` predicted work. Jobs are called J1, J2, ... in input order, and charted in the order of their starts.
+//! A job is `arrival,work` in microseconds, followed by optional attributes: `c3` processors, `m4`
+//! memory, `u1` tenant, `w2` weight, `e9` predicted work. Jobs are called J1, J2, ... in input
+//! order, and charted in the order of their starts.
 
 use super::one_worker::{item, parse_policy};
 use super::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};

@@ -1,13 +1,18 @@
-//! A test harness that runs a discipline on one worker. It takes jobs and returns a Gantt chart, both as text.
+//! A test harness that runs a discipline on one worker. It takes jobs and returns a Gantt chart,
+//! both as text.
 //!
-//! A job is `arrival,work` in microseconds, followed by optional attributes: a bare number is its priority, `d9` its deadline, `t9` its period, `w9` its weight, and `i2:5` an I/O of 5 after every 2 of work. Jobs are called P1, P2, ... in input order. The harness is independent of the simulator, so that the two check each other.
+//! A job is `arrival,work` in microseconds, followed by optional attributes: a bare number is its
+//! priority, `d9` its deadline, `t9` its period, `w9` its weight, and `i2:5` an I/O of 5 after
+//! every 2 of work. Jobs are called P1, P2, ... in input order. The harness is independent of the
+//! simulator, so that the two check each other.
 
 use super::{EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Resources, TaskId, TenantId};
 
-/// Returns the Gantt chart of `jobs` under `policy`, given in scenario syntax. Consecutive bars of one task are merged.
+/// Returns the Gantt chart of `jobs` under `policy`, given in scenario syntax. Consecutive bars of
+/// one task are merged.
 pub(crate) fn gantt(policy: &str, jobs: &str) -> String {
     let mut items = Vec::new();
     let mut ios = Vec::new();
@@ -75,7 +80,8 @@ pub(crate) fn run(queue: &mut dyn QueueDiscipline, items: &[Item]) -> Vec<Bar> {
     run_with_io(queue, items, &vec![(0, 0); items.len()])
 }
 
-/// Runs `items` to completion. `ios` gives each task's work between I/Os (0 for no I/O) and the length of each I/O.
+/// Runs `items` to completion. `ios` gives each task's work between I/Os (0 for no I/O) and the
+/// length of each I/O.
 pub(crate) fn run_with_io(
     queue: &mut dyn QueueDiscipline,
     items: &[Item],
@@ -114,7 +120,8 @@ struct Worker<'a> {
     bars: Vec<Bar>,
 }
 
-/// The running task. `item.queued` is its start time, which may be in the future during a context switch.
+/// The running task. `item.queued` is its start time, which may be in the future during a context
+/// switch.
 struct Running {
     item: Item,
     /// The remaining work at which the task blocks for I/O; 0 if it runs to completion.

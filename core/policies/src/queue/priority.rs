@@ -1,19 +1,23 @@
 //! Priority scheduling: the waiting task with the smallest priority number runs first.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5, where the smaller number is the higher
-//! priority. The parameters select its variants:
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5, where the smaller number
+//! is the higher priority. The parameters select its variants:
 //!
 //! - `preemptive`: a strictly smaller number preempts a running task at once.
-//! - `aging_interval` and `aging_step`: a waiting task's number falls by the step for each whole interval that it
-//!   has waited in this queue. It keeps the number that it started with while it runs, or else a waiting task would
-//!   preempt it at once, and restarts from its base priority when it is requeued.
-//! - `quantum`: tasks of equal number take turns of that length (the tenth edition's priority with round robin).
-//! - `larger_first`: the larger number is the higher priority. The key is then the number's negative.
-//! - `preempted_to_back`: a preempted task goes to the end of its number's queue, as any other that joins it.
+//! - `aging_interval` and `aging_step`: a waiting task's number falls by the step for each whole
+//!   interval that it has waited in this queue. It keeps the number that it started with while it
+//!   runs, or else a waiting task would preempt it at once, and restarts from its base priority
+//!   when it is requeued.
+//! - `quantum`: tasks of equal number take turns of that length (the tenth edition's priority with
+//!   round robin).
+//! - `larger_first`: the larger number is the higher priority. The key is then the number's
+//!   negative.
+//! - `preempted_to_back`: a preempted task goes to the end of its number's queue, as any other that
+//!   joins it.
 //!
-//! Without a quantum ties go to the earlier arrival, then to the lower id. With one, each number has a queue of its
-//! own: a task whose quantum is over goes to its end, a preempted one to its head with a fresh quantum.
-//! Priority inheritance is left out: tasks hold no locks.
+//! Without a quantum ties go to the earlier arrival, then to the lower id. With one, each number
+//! has a queue of its own: a task whose quantum is over goes to its end, a preempted one to its
+//! head with a fresh quantum. Priority inheritance is left out: tasks hold no locks.
 
 mod aging;
 mod search_tree;
@@ -100,7 +104,9 @@ struct Priority {
     /// Factor that turns a priority number into a sort key: −1 with `larger_first`, otherwise 1.
     sign: i64,
     preempted_to_back: bool,
-    /// Counter for the sequence numbers (turns) of tasks that enter at the head of their priority's queue; `tail` is the one for the end. Invariant: `head <= 0 <= tail`, and every turn taken from them lies in `head..=tail`.
+    /// Counter for the sequence numbers (turns) of tasks that enter at the head of their priority's
+    /// queue; `tail` is the one for the end. Invariant: `head <= 0 <= tail`, and every turn taken
+    /// from them lies in `head..=tail`.
     head: i64,
     tail: i64,
 }
@@ -179,7 +185,9 @@ impl QueueDiscipline for Priority {
         }
     }
 
-    /// Returns the priority number minus the aging credit. A waiting task has a `mark` of 0 and its current credit. A running task keeps the credit that it started with, stored in `mark` plus 1.
+    /// Returns the priority number minus the aging credit. A waiting task has a `mark` of 0 and its
+    /// current credit. A running task keeps the credit that it started with, stored in `mark`
+    /// plus 1.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let credit = match (&self.waiting, item.mark) {
             (Waiting::Fixed(_), 0) => 0,
@@ -264,7 +272,8 @@ mod tests {
 
     #[test]
     fn aging_prevents_starvation() {
-        // At time 27, P2 has aged from 3 to -3 and P5 from 0 to -3. P2 wins because it arrived first.
+        // At time 27, P2 has aged from 3 to -3 and P5 from 0 to -3. P2 wins because it arrived
+        // first.
         let jobs = "0,9,0 0,4,3 5,9,0 10,9,0 15,9,0";
         assert_eq!(gantt("priority", jobs), "P1 0-9 P3 9-18 P4 18-27 P5 27-36 P2 36-40");
         let policy = r#"{"priority": {"aging_interval": "4us", "preemptive": true}}"#;

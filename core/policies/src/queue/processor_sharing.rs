@@ -1,11 +1,14 @@
 //! Processor sharing: all tasks run at once, each with an equal share of the processors' speed.
 //!
-//! Kleinrock, *Time-shared Systems: A Theoretical Treatment* (1967): round robin as its quantum approaches zero. On c
-//! processors each of n tasks runs at min(1, c/n) of full speed; a task that needs more than one processor counts as
-//! that many. The worker computes the speeds; this discipline only enables sharing. No task waits for a processor, but a task does
-//! wait, first come, first served, when there is too little memory or disk for it.
+//! Kleinrock, *Time-shared Systems: A Theoretical Treatment* (1967): round robin as its quantum
+//! approaches zero. On c processors each of n tasks runs at min(1, c/n) of full speed; a task that
+//! needs more than one processor counts as that many. The worker computes the speeds; this
+//! discipline only enables sharing. No task waits for a processor, but a task does wait, first
+//! come, first served, when there is too little memory or disk for it.
 //!
-//! A worker shares its processors among its own tasks. Under late binding each task is therefore dispatched on arrival to the node that the balancer picks, and never migrates to a less loaded node.
+//! A worker shares its processors among its own tasks. Under late binding each task is therefore
+//! dispatched on arrival to the node that the balancer picks, and never migrates to a less loaded
+//! node.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;

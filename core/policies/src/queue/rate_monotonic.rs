@@ -1,13 +1,15 @@
 //! Rate monotonic: the task with the shorter period runs first, whatever its deadline.
 //!
-//! Liu and Layland, *Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment* (1973), sections 4 and 5:
-//! the best of all fixed priorities when deadlines are the ends of the periods, and it meets them all as long as the
-//! utilisation of n tasks is at most n (2^(1/n) − 1), which falls to ln 2. `by: deadline` is deadline monotonic (Leung and
-//! Whitehead 1982), the best fixed priorities when deadlines are shorter than the periods.
+//! Liu and Layland, *Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment*
+//! (1973), sections 4 and 5: the best of all fixed priorities when deadlines are the ends of the
+//! periods, and it meets them all as long as the utilisation of n tasks is at most n (2^(1/n) − 1),
+//! which falls to ln 2. `by: deadline` is deadline monotonic (Leung and Whitehead 1982), the best
+//! fixed priorities when deadlines are shorter than the periods.
 //!
-//! A task's period is set in the scenario, or is the interarrival time of a deterministic source; tasks without one
-//! come last. An arrival preempts only when its period is strictly shorter; ties go to the earlier arrival, then
-//! to the lower id. A task that is past its deadline runs on. Locks, and so priority inheritance, are left out.
+//! A task's period is set in the scenario, or is the interarrival time of a deterministic source;
+//! tasks without one come last. An arrival preempts only when its period is strictly shorter; ties
+//! go to the earlier arrival, then to the lower id. A task that is past its deadline runs on.
+//! Locks, and so priority inheritance, are left out.
 
 use super::keyed_queue::{KeyedQueue, time_key};
 use super::{Item, QueueDiscipline};

@@ -1,10 +1,12 @@
-//! Round robin: every task runs for one quantum and then goes to the end of the queue, until it is done.
+//! Round robin: every task runs for one quantum and then goes to the end of the queue, until it is
+//! done.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. A task that ends before its quantum does
-//! frees the processor at once; a task with none waiting behind it goes on. Books disagree on a task that arrives at the very
-//! moment a quantum ends: Stallings and most others queue the arrival before the task whose quantum ended
-//! (`arrival_first`), the programs of *Operating Systems: Three Easy Pieces* after it. Quanta of different lengths for
-//! different tasks are left out.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. A task that ends before
+//! its quantum does frees the processor at once; a task with none waiting behind it goes on. Books
+//! disagree on a task that arrives at the very moment a quantum ends: Stallings and most others
+//! queue the arrival before the task whose quantum ended (`arrival_first`), the programs of
+//! *Operating Systems: Three Easy Pieces* after it. Quanta of different lengths for different tasks
+//! are left out.
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;

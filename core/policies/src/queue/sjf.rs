@@ -1,8 +1,9 @@
-//! Shortest job first: whenever a worker is free, the waiting task with the least work runs to completion.
+//! Shortest job first: whenever a worker is free, the waiting task with the least work runs to
+//! completion.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it shortest process next.
-//! Ties go to the earlier arrival, then to the lower id. The work is taken as known: guessing it from past tasks is
-//! left out.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it
+//! shortest process next. Ties go to the earlier arrival, then to the lower id. The work is taken
+//! as known: guessing it from past tasks is left out.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, NEXT_BURST};

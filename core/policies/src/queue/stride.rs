@@ -1,6 +1,12 @@
 //! Stride scheduling: a deterministic lottery. The task with the lowest pass runs next.
 //!
-//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass grows by its stride. So for any two tasks over any interval, each is within one quantum of its proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*, chapter 9. A task that stops within its quantum pays for the part that it ran. A new task, or one returning from I/O, joins at the pass of the most recently started task, so it cannot save up credit. Ticket transfers and changes are not modelled.
+//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided
+//! by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass
+//! grows by its stride. So for any two tasks over any interval, each is within one quantum of its
+//! proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*,
+//! chapter 9. A task that stops within its quantum pays for the part that it ran. A new task, or
+//! one returning from I/O, joins at the pass of the most recently started task, so it cannot save
+//! up credit. Ticket transfers and changes are not modelled.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -61,7 +67,8 @@ impl Stride {
         advance.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
-    /// Encodes `pass` for `Item::mark`. The mark holds the pass minus the task's own advance, which stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
+    /// Encodes `pass` for `Item::mark`. The mark holds the pass minus the task's own advance, which
+    /// stays constant while the task runs. It is stored as 2x + 1, because 0 means unset.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
         2 * (pass.min(VIRTUAL_TIME_MAX) - self.pass_advance(item)) + 1
     }

@@ -1,6 +1,10 @@
-//! Fair sharing among tenants: one first-come, first-served queue per tenant, and the resources that each tenant holds.
+//! Fair sharing among tenants: one first-come, first-served queue per tenant, and the resources
+//! that each tenant holds.
 //!
-//! The tenant with the smallest share goes first, and ties go to the lower index. A tenant whose first task fits on no machine is skipped. So a tenant with large tasks may wait while small ones come and go, and a late tenant waits for tasks to end. With [`RECLAIM`], running tasks chosen by [`reclaim`] are preempted for it instead. Each policy defines how a share is computed.
+//! The tenant with the smallest share goes first, and ties go to the lower index. A tenant whose
+//! first task fits on no machine is skipped. So a tenant with large tasks may wait while small ones
+//! come and go, and a late tenant waits for tasks to end. With [`RECLAIM`], running tasks chosen by
+//! [`reclaim`] are preempted for it instead. Each policy defines how a share is computed.
 
 mod reclaim;
 
@@ -38,7 +42,8 @@ impl Share {
     }
 }
 
-/// A function that returns the unweighted share of a tenant that holds `held` out of the cluster's `total`.
+/// A function that returns the unweighted share of a tenant that holds `held` out of the cluster's
+/// `total`.
 pub(super) type ShareOf = fn(held: &Amounts, total: &Amounts) -> Share;
 
 #[derive(Clone)]
@@ -53,7 +58,8 @@ pub(super) struct TenantQueues {
     total: Amounts,
     /// Index of the tenant whose first task runs next.
     next: Option<usize>,
-    /// The tasks that must be preempted first. Nothing is dispatched until then, since it could take the capacity that they free.
+    /// The tasks that must be preempted first. Nothing is dispatched until then, since it could
+    /// take the capacity that they free.
     victims: Vec<Held>,
 }
 
@@ -89,7 +95,9 @@ impl TenantQueues {
         &mut self.tenants[index]
     }
 
-    /// Returns the share of the task's tenant, divided by the task's weight. With reclaiming, the tenant's single weight is used instead; otherwise two tenants could preempt each other for ever.
+    /// Returns the share of the task's tenant, divided by the task's weight. With reclaiming, the
+    /// tenant's single weight is used instead; otherwise two tenants could preempt each other for
+    /// ever.
     fn share(&self, item: &Item) -> Share {
         let tenant = self.tenants.get(item.tenant.index());
         let weight = tenant.filter(|_| self.reclaims).map_or(item.weight, |tenant| tenant.weight);
@@ -109,7 +117,8 @@ impl TenantQueues {
         }
     }
 
-    /// Returns the tasks to preempt for the tenant with the smallest share that can reclaim, if that tenant ranks before `self.next`.
+    /// Returns the tasks to preempt for the tenant with the smallest share that can reclaim, if
+    /// that tenant ranks before `self.next`.
     fn reclaim_victims(&self, cluster: &Cluster) -> Vec<Held> {
         let heads = self.tenants.iter().filter_map(|tenant| tenant.queue.front());
         let mut heads: Vec<_> = heads.map(|head| (self.share(head), head)).collect();

@@ -1,6 +1,8 @@
 //! Lottery tickets ordered by their holders' IDs, with a lookup of the holder of the n-th ticket.
 //!
-//! A Fenwick tree would do this for fixed indices, but here holders come and go and their IDs are sparse. The sums are therefore kept in a trie with one level per hexadecimal digit. An operation takes one step per digit, and only current holders use memory.
+//! A Fenwick tree would do this for fixed indices, but here holders come and go and their IDs are
+//! sparse. The sums are therefore kept in a trie with one level per hexadecimal digit. An operation
+//! takes one step per digit, and only current holders use memory.
 
 use switchyard_base::ids::TaskId;
 

@@ -1,9 +1,11 @@
-//! Top-k selection from a queue that lists its tasks in any order: one pass, keeping at most 2k tasks.
+//! Top-k selection from a queue that lists its tasks in any order: one pass, keeping at most 2k
+//! tasks.
 
 use super::Item;
 use switchyard_base::order::{QueueKey, Sort as _};
 
-/// A function that visits waiting tasks until one satisfies a predicate, like [`super::QueueDiscipline::any`].
+/// A function that visits waiting tasks until one satisfies a predicate, like
+/// [`super::QueueDiscipline::any`].
 type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
 
 /// Returns the first `count` tasks, ordered by key, arrival and ID.
@@ -45,7 +47,8 @@ mod tests {
             let mut rng = Rng::stream(1, "window");
             for step in 0..150_u32 {
                 let now = Time(10 + u64::from(step / 4));
-                // Some tasks come back after they ran: they arrived before others that were queued at the same moment.
+                // Some tasks come back after they ran: they arrived before others that were queued
+                // at the same moment.
                 let arrival = now.0 - if step % 37 == 5 { 3 } else { 0 };
                 let new_item = Item {
                     queued: now,

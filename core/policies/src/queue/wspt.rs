@@ -1,6 +1,11 @@
-//! Weighted shortest processing time: the task with the least work per unit of weight runs to completion.
+//! Weighted shortest processing time: the task with the least work per unit of weight runs to
+//! completion.
 //!
-//! Smith, *Various Optimizers for Single-Stage Production* (1956): on one worker with all tasks available, no order has a smaller weighted sum of completion times. The key is work divided by weight; ties go to the earlier arrival, then to the lower ID. With `preemptive` the remaining work is used, and an arrival with a strictly smaller ratio preempts. With equal weights that is shortest remaining time first.
+//! Smith, *Various Optimizers for Single-Stage Production* (1956): on one worker with all tasks
+//! available, no order has a smaller weighted sum of completion times. The key is work divided by
+//! weight; ties go to the earlier arrival, then to the lower ID. With `preemptive` the remaining
+//! work is used, and an arrival with a strictly smaller ratio preempts. With equal weights that is
+//! shortest remaining time first.
 
 use super::keyed_queue::KeyedQueue;
 use super::{Item, QueueDiscipline};
@@ -27,7 +32,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     },
 };
 
-/// Returns `work` per unit of weight in thousandths of a microsecond, so that only ratios closer than that tie.
+/// Returns `work` per unit of weight in thousandths of a microsecond, so that only ratios closer
+/// than that tie.
 fn per_weight(work: Duration, item: &Item) -> i64 {
     i64::try_from(u128::from(work.0) * 1_000 / u128::from(item.weight.max(1))).unwrap_or(i64::MAX)
 }

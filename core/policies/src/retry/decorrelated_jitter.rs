@@ -1,4 +1,5 @@
-//! Decorrelated jitter: a retry waits between `base` and three times the previous delay, and at most `cap`.
+//! Decorrelated jitter: a retry waits between `base` and three times the previous delay, and at
+//! most `cap`.
 //!
 //! Brooker (2015). The delay grows from the last one, not from the number of the attempt.
 //! A low random draw makes it short again.

@@ -1,7 +1,7 @@
 //! A fixed delay: every retry waits `base`.
 //!
-//! Bronson et al. (2021) show what one such retry can do. If load × attempts exceeds the capacity, and the server works for clients
-//! that have left, an overload outlasts its cause.
+//! Bronson et al. (2021) show what one such retry can do. If load × attempts exceeds the capacity,
+//! and the server works for clients that have left, an overload outlasts its cause.
 
 use super::{ATTEMPTS, BASE, Schedule};
 use switchyard_base::policy::{Entry, Measure};

@@ -1,6 +1,7 @@
 //! Full jitter: a retry waits a random share of the exponential delay.
 //!
-//! Brooker (2015). Jitter spreads a thundering herd over time. It does not reduce the load, so it does not end a metastable failure.
+//! Brooker (2015). Jitter spreads a thundering herd over time. It does not reduce the load, so it
+//! does not end a metastable failure.
 
 use super::{BACKOFF, BROOKER, Schedule};
 use switchyard_base::policy::{Entry, Measure};

@@ -1,7 +1,8 @@
-//! Hedged requests: without an answer after `delay`, a copy goes to another worker, and the first answer counts.
+//! Hedged requests: without an answer after `delay`, a copy goes to another worker, and the first
+//! answer counts.
 //!
-//! Dean and Barroso (2013). A delay at the 95th percentile costs 5 % more attempts. A failure sends the next copy at once, as in
-//! gRPC. The losers are cancelled.
+//! Dean and Barroso (2013). A delay at the 95th percentile costs 5 % more attempts. A failure sends
+//! the next copy at once, as in gRPC. The losers are cancelled.
 
 use super::Schedule;
 use switchyard_base::policy::{Entry, Measure, Param};

@@ -1,7 +1,7 @@
 //! No retry: a request is one attempt.
 //!
-//! Birrell and Nelson (1984) give such a call at-most-once semantics. Every failure reaches the caller.
-//! The load on the server is never more than the offered load.
+//! Birrell and Nelson (1984) give such a call at-most-once semantics. Every failure reaches the
+//! caller. The load on the server is never more than the offered load.
 
 use super::Schedule;
 use switchyard_base::policy::{Entry, Measure};

@@ -1,8 +1,10 @@
-//! Node scale-up: estimates the nodes that each pool would add for the unschedulable pods, and chooses a pool.
+//! Node scale-up: estimates the nodes that each pool would add for the unschedulable pods, and
+//! chooses a pool.
 //!
-//! As in Kubernetes' cluster autoscaler, pending pods are packed first fit into empty nodes of each pool, and an expander
-//! chooses among the pools that help at all. Of equally good pools the first is taken. Left out: chains of expanders,
-//! balancing of similar pools, and the preferred node size of upstream's price expander.
+//! As in Kubernetes' cluster autoscaler, pending pods are packed first fit into empty nodes of each
+//! pool, and an expander chooses among the pools that help at all. Of equally good pools the first
+//! is taken. Left out: chains of expanders, balancing of similar pools, and the preferred node size
+//! of upstream's price expander.
 
 use serde::{Deserialize, Serialize};
 use switchyard_base::rng::Rng;

@@ -1,8 +1,10 @@
 //! Predictive scaling: forecasts the load a short time ahead from evenly spaced samples.
 //!
-//! With a season, the forecast is the highest sample of the same stretch one season ago (the seasonal naive method). Without
-//! one, and during the first season, it is the least-squares line through the latest samples, carried forward. Hyndman and
-//! Athanasopoulos, *Forecasting: Principles and Practice*, describe both. Multiple seasonality and prediction intervals are not modelled.
+//! With a season, the forecast is the highest sample of the same stretch one season ago (the
+//! seasonal naive method). Without one, and during the first season, it is the least-squares line
+//! through the latest samples, carried forward. Hyndman and Athanasopoulos, *Forecasting:
+//! Principles and Practice*, describe both. Multiple seasonality and prediction intervals are not
+//! modelled.
 
 /// Number of recent samples that the trend line is fitted to.
 const FIT_SAMPLES: usize = 8;
@@ -12,12 +14,14 @@ const FIT_SAMPLES: usize = 8;
 pub struct Forecast {
     lead: usize,
     season: Option<usize>,
-    /// The samples, oldest first. Invariant: at most `season + 1` of them, or [`FIT_SAMPLES`] if that is more.
+    /// The samples, oldest first. Invariant: at most `season + 1` of them, or [`FIT_SAMPLES`] if
+    /// that is more.
     samples: Vec<f64>,
 }
 
 impl Forecast {
-    /// Creates a forecaster that looks `lead` samples ahead, for a load that repeats every `season` samples.
+    /// Creates a forecaster that looks `lead` samples ahead, for a load that repeats every `season`
+    /// samples.
     pub fn new(lead: usize, season: Option<usize>) -> Self {
         Self { lead, season, samples: Vec::new() }
     }

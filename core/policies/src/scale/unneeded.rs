@@ -1,6 +1,9 @@
 //! Node scale-down: decides when a node has been unneeded for long enough to be removed.
 //!
-//! In Kubernetes' cluster autoscaler, a node is unneeded while the larger of its requested shares of CPU and memory is below a threshold and its pods fit elsewhere. It is removed once that has held at every check for some time, and no node was added recently. Separate times for unready nodes and for accelerators are not modelled.
+//! In Kubernetes' cluster autoscaler, a node is unneeded while the larger of its requested shares
+//! of CPU and memory is below a threshold and its pods fit elsewhere. It is removed once that has
+//! held at every check for some time, and no node was added recently. Separate times for unready
+//! nodes and for accelerators are not modelled.
 
 use switchyard_base::clock::{Duration, Time};
 
@@ -39,7 +42,8 @@ pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
 pub struct Unneeded(Option<Time>);
 
 impl Rule {
-    /// Checks a node, updates `since`, and returns whether the node may be removed. `is_movable` is called only if the node is below the threshold.
+    /// Checks a node, updates `since`, and returns whether the node may be removed. `is_movable` is
+    /// called only if the node is below the threshold.
     pub fn observe(
         &self,
         since: &mut Unneeded,

@@ -1,9 +1,11 @@
 //! Vertical recommendations: what a container should request, from what it has used.
 //!
-//! The recommender of Kubernetes' vertical pod autoscaler keeps usage in a histogram whose samples lose half their weight in
-//! a day. The target is the 90th percentile and the bounds are the 50th and 95th, each with a margin on top. A short history
-//! widens the bounds: with d days of it the upper one is multiplied by 1 + 1/d, the lower by (1 + 0.001/d)^-2. One sample a
-//! minute counts as a full history. Left out: memory peaks, and the updater that evicts containers outside the bounds.
+//! The recommender of Kubernetes' vertical pod autoscaler keeps usage in a histogram whose samples
+//! lose half their weight in a day. The target is the 90th percentile and the bounds are the 50th
+//! and 95th, each with a margin on top. A short history widens the bounds: with d days of it the
+//! upper one is multiplied by 1 + 1/d, the lower by (1 + 0.001/d)^-2. One sample a minute counts as
+//! a full history. Left out: memory peaks, and the updater that evicts containers outside the
+//! bounds.
 
 use switchyard_base::clock::Time;
 
@@ -31,7 +33,8 @@ pub fn confidence(days: f64, samples: f64) -> f64 {
     days.min(samples / SAMPLES_PER_DAY)
 }
 
-/// Computes a recommendation from the 50th, 90th and 95th percentile of usage. `confidence` must be above 0.
+/// Computes a recommendation from the 50th, 90th and 95th percentile of usage. `confidence` must be
+/// above 0.
 pub fn recommend(
     percentiles: [f64; 3],
     confidence: f64,
@@ -72,7 +75,8 @@ impl History {
         self.samples += 1;
     }
 
-    /// Returns the recommendation with the default margin and minimum, or `None` until there are samples from two different times.
+    /// Returns the recommendation with the default margin and minimum, or `None` until there are
+    /// samples from two different times.
     pub fn recommendation(&self) -> Option<Recommendation> {
         let [first, last] = self.span.filter(|[first, last]| first < last)?;
         let confidence = confidence(last.since(first).as_secs_f64() / DAY, self.samples as f64);

@@ -1,5 +1,6 @@
-//! A scripted horizontal autoscaler: `replicas(metrics)` replaces the built-in rule for the metric. Its recommendation is rounded up,
-//! and then passes the autoscaler's windows, policies and bounds like any other.
+//! A scripted horizontal autoscaler: `replicas(metrics)` replaces the built-in rule for the metric.
+//! Its recommendation is rounded up, and then passes the autoscaler's windows, policies and bounds
+//! like any other.
 
 use super::runner::Runner;
 use super::{Role, Script, entry, records};

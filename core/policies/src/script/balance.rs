@@ -1,4 +1,5 @@
-//! A scripted balancer: `pick(task, nodes)` returns one of the nodes that can take the task, or its name.
+//! A scripted balancer: `pick(task, nodes)` returns one of the nodes that can take the task, or its
+//! name.
 
 use super::runner::Runner;
 use super::{Role, entry, records, score};
@@ -27,7 +28,8 @@ impl Balancer for ScriptedBalancer {
         self.next_item = Some(*item);
     }
 
-    /// Calls the script's `pick`. A script reports no scores, so each candidate is scored by its number of unfinished tasks.
+    /// Calls the script's `pick`. A script reports no scores, so each candidate is scored by its
+    /// number of unfinished tasks.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let offered = || nodes.iter().filter(|node| node.eligible);
         offered().next()?;

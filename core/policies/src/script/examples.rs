@@ -1,4 +1,5 @@
-//! Example scripts. An example with the key of a built-in policy makes the same decisions as that policy, unless it draws random numbers.
+//! Example scripts. An example with the key of a built-in policy makes the same decisions as that
+//! policy, unless it draws random numbers.
 
 use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 

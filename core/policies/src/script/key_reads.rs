@@ -1,11 +1,13 @@
-//! Tracking of the script state that the sort keys of waiting tasks have read, to detect edits that make a key stale.
+//! Tracking of the script state that the sort keys of waiting tasks have read, to detect edits that
+//! make a key stale.
 
 use std::collections::BTreeMap;
 use switchyard_base::interpreter::{CellHash, Edit};
 
 #[derive(Clone, Default)]
 pub(super) struct KeyReads {
-    /// The state cells that each task's key read, by the task's sequence number in the queue (`task.turn`).
+    /// The state cells that each task's key read, by the task's sequence number in the queue
+    /// (`task.turn`).
     by_turn: BTreeMap<i64, Vec<CellHash>>,
     /// Invariant: how often each cell occurs in `by_turn`, and never 0.
     counts: BTreeMap<CellHash, u32>,

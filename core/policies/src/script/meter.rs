@@ -1,6 +1,9 @@
-//! The meter of one step of the simulation: how many operations its scripts took, what they printed, and their first error.
+//! The meter of one step of the simulation: how many operations its scripts took, what they
+//! printed, and their first error.
 //!
-//! The policy traits are released and cannot return this information. The meter is therefore thread-local, and is empty between steps. Building a read-only view of the simulation is metered like a step, but its error and printed lines are dropped.
+//! The policy traits are released and cannot return this information. The meter is therefore
+//! thread-local, and is empty between steps. Building a read-only view of the simulation is metered
+//! like a step, but its error and printed lines are dropped.
 
 use super::{Fault, Halt, PrintedLine, Role};
 use std::cell::RefCell;
@@ -11,7 +14,8 @@ struct Meter {
     operations_allowed: u64,
     operations_spent: u64,
     failed: Option<(Role, Fault)>,
-    /// The printed lines, or `None` while building a view. It holds at most `PRINTED_MAX + 1`, so that the run can detect truncation.
+    /// The printed lines, or `None` while building a view. It holds at most `PRINTED_MAX + 1`, so
+    /// that the run can detect truncation.
     printed: Option<Vec<(Role, String)>>,
 }
 
@@ -54,7 +58,8 @@ pub fn stop(at: Time) -> MeterReading {
     }
 }
 
-/// Runs the read-only function `inspect` under its own meter, independently of any step in progress.
+/// Runs the read-only function `inspect` under its own meter, independently of any step in
+/// progress.
 pub fn meter_separately<T>(operations_allowed: u64, inspect: impl FnOnce() -> T) -> T {
     let outer = METER.replace(Some(Meter {
         operations_allowed,

@@ -1,4 +1,6 @@
-//! A scripted placement rule: the head of the queue goes to the node with the highest `score(task, node)` among those that fit it, and ties go to the first. Returning `()` rules a node out, and a task waits if all are ruled out.
+//! A scripted placement rule: the head of the queue goes to the node with the highest
+//! `score(task, node)` among those that fit it, and ties go to the first. Returning `()` rules a
+//! node out, and a task waits if all are ruled out.
 
 use super::runner::Runner;
 use super::{Role, entry, records, score};

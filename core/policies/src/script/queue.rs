@@ -1,9 +1,11 @@
-//! A scripted queue discipline: the smallest `key(task, now)` runs first; ties go to the earlier arrival, then to the lower id.
+//! A scripted queue discipline: the smallest `key(task, now)` runs first; ties go to the earlier
+//! arrival, then to the lower id.
 //!
-//! A key is computed when its task enters, and kept in a heap. All keys are computed again before a decision only if time has
-//! passed and `key` has ever read `now`, or if another function has edited a part of the state that a waiting key has read.
-//! Nothing is decided between events: a waiting task whose key falls below that of a running one preempts it at the next
-//! arrival or completion.
+//! A key is computed when its task enters, and kept in a heap. All keys are computed again before a
+//! decision only if time has passed and `key` has ever read `now`, or if another function has
+//! edited a part of the state that a waiting key has read. Nothing is decided between events: a
+//! waiting task whose key falls below that of a running one preempts it at the next arrival or
+//! completion.
 
 use super::key_reads::KeyReads;
 use super::runner::Runner;
@@ -23,26 +25,31 @@ pub(crate) const SCRIPTED: ScriptSupport<dyn QueueDiscipline> = ScriptSupport {
     build: |script| Box::new(ScriptedQueue::new(script)),
 };
 
-/// A sort key of up to four numbers, each encoded by [`total_order_bits`]. Missing numbers are `i64::MIN`.
+/// A sort key of up to four numbers, each encoded by [`total_order_bits`]. Missing numbers are
+/// `i64::MIN`.
 type Key = [i64; 4];
 
 #[derive(Clone)]
 struct ScriptedQueue {
     runner: Runner,
     rng: Rng,
-    /// The waiting tasks. `Item::mark` holds a task's sequence number (`task.turn`), here and while it runs.
+    /// The waiting tasks. `Item::mark` holds a task's sequence number (`task.turn`), here and while
+    /// it runs.
     waiting: TaskHeap<Key>,
-    /// The state that the waiting tasks' keys have read; `None` if no function of the script can change the state.
+    /// The state that the waiting tasks' keys have read; `None` if no function of the script can
+    /// change the state.
     key_reads: Option<KeyReads>,
     enqueue_count: i64,
     /// The last time passed to the queue. `remove` uses it because it has no `now` argument.
     latest: Time,
     reads_now: bool,
-    /// Time at which the oldest key in `waiting` was computed; `None` if state that a key read has been edited since.
+    /// Time at which the oldest key in `waiting` was computed; `None` if state that a key read has
+    /// been edited since.
     keyed_at: Option<Time>,
 }
 
-/// Maps the bits of an `f64` to an integer with the order of `f64::total_cmp`. The mapping is its own inverse.
+/// Maps the bits of an `f64` to an integer with the order of `f64::total_cmp`. The mapping is its
+/// own inverse.
 fn total_order_bits(bits: i64) -> i64 {
     if bits < 0 { bits ^ i64::MAX } else { bits }
 }
@@ -181,7 +188,9 @@ impl QueueDiscipline for ScriptedQueue {
         std::iter::from_fn(|| sorted.pop()).take(count).collect()
     }
 
-    /// Returns the first number of a task's key as a score. Only the first few cached keys are searched, because a decision needs just those and the running tasks; only views ask for others.
+    /// Returns the first number of a task's key as a score. Only the first few cached keys are
+    /// searched, because a decision needs just those and the running tasks; only views ask for
+    /// others.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let waiting = self
             .waiting

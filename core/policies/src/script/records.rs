@@ -1,6 +1,8 @@
-//! Conversion of tasks and nodes to the records that a script sees, with fields in the order of [`RecordKind::fields`].
+//! Conversion of tasks and nodes to the records that a script sees, with fields in the order of
+//! [`RecordKind::fields`].
 //!
-//! Times are seconds. Every quantity is a real number, counts too: Rhai rounds the quotient of whole numbers down.
+//! Times are seconds. Every quantity is a real number, counts too: Rhai rounds the quotient of
+//! whole numbers down.
 
 use super::Script;
 use crate::balance::{NodeState, Request};
@@ -18,7 +20,8 @@ fn units(thousandths: impl Into<u64>) -> Datum {
     Datum::Real(thousandths.into() as f64 / 1e3)
 }
 
-/// Returns the record of a queued task with the sequence number `turn`. Its routing key is `()`, because queues do not have it.
+/// Returns the record of a queued task with the sequence number `turn`. Its routing key is `()`,
+/// because queues do not have it.
 pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
     keyed_task(script, item, turn, Datum::Unit)
 }
@@ -44,7 +47,8 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
     Datum::Record(RecordKind::Task, fields)
 }
 
-/// Returns the record of a request's task. It uses `queued_item` if that is the same task, and otherwise only the request's fields.
+/// Returns the record of a request's task. It uses `queued_item` if that is the same task, and
+/// otherwise only the request's fields.
 pub(super) fn request_record(
     script: &Script,
     request: &Request,

@@ -1,6 +1,8 @@
-//! A scripted retry policy: `delay(attempt)` returns the seconds until the next attempt, or `()` to give up.
+//! A scripted retry policy: `delay(attempt)` returns the seconds until the next attempt, or `()` to
+//! give up.
 //!
-//! A [`Schedule`] is `Copy` and cannot hold a script. It only bounds the attempts, and [`ScriptedRetry`] computes the delays.
+//! A [`Schedule`] is `Copy` and cannot hold a script. It only bounds the attempts, and
+//! [`ScriptedRetry`] computes the delays.
 
 use super::runner::Runner;
 use super::{Role, Script, entry, score};

@@ -45,7 +45,8 @@ impl Role {
         Self::from_key(key)
     }
 
-    /// Returns the script functions that this role calls, with their argument names. A script must define the first.
+    /// Returns the script functions that this role calls, with their argument names. A script must
+    /// define the first.
     pub fn functions(self) -> &'static [(&'static str, &'static [&'static str])] {
         match self {
             Self::Queue => &[

@@ -1,4 +1,5 @@
-//! A runner holds one script and its state. It calls the script's functions, and stops the run on any error.
+//! A runner holds one script and its state. It calls the script's functions, and stops the run on
+//! any error.
 
 use super::{Fault, Role, Script, meter};
 use std::borrow::Cow;
@@ -103,14 +104,16 @@ impl Runner {
         )
     }
 
-    /// Calls a function that may change the state and draw random numbers. Returns `None` after an error.
+    /// Calls a function that may change the state and draw random numbers. Returns `None` after an
+    /// error.
     pub fn call(
         &mut self,
         function: &str,
         arguments: Vec<Datum>,
         random_seed: u64,
     ) -> Option<CallResult> {
-        // Take the state, because the interpreter edits it in place only if it holds the sole reference.
+        // Take the state, because the interpreter edits it in place only if it holds the sole
+        // reference.
         let state = self.state.take_if(|_| !meter::has_failed())?;
         let mut returned = self.run(function, arguments, state, Some(random_seed))?;
         self.state = Some(std::mem::take(&mut returned.state));

@@ -1,13 +1,16 @@
-//! The functions of a script that nothing calls, and the names that were probably meant as functions.
+//! The functions of a script that nothing calls, and the names that were probably meant as
+//! functions.
 
 use super::{Role, Script, runner};
 use switchyard_base::hint::nearest_word;
 use switchyard_base::interpreter::UnusedName;
 
-/// Length of the prefix that identifies a function's name, so that `preem` matches `should_preempt`.
+/// Length of the prefix that identifies a function's name, so that `preem` matches
+/// `should_preempt`.
 const PREFIX_LEN: usize = 5;
 
-/// Returns the definitions of `script` that none of `roles` uses, each with the signature that was probably intended.
+/// Returns the definitions of `script` that none of `roles` uses, each with the signature that was
+/// probably intended.
 pub fn unused(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
     let Some(outline) = roles.first().and_then(|role| runner::compile(*role, script).ok()) else {
         return Vec::new();

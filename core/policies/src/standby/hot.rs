@@ -1,4 +1,5 @@
-//! Hot standby, or active failover: the spare runs in lockstep with the primary and gets no tasks of its own.
+//! Hot standby, or active failover: the spare runs in lockstep with the primary and gets no tasks
+//! of its own.
 //!
 //! Trivedi, chapter 8. The spare fails as often and costs as much as a working unit.
 //! A failover takes the time to detect the failure and loses nothing.

@@ -1,9 +1,11 @@
-//! Availability by formula: N + M units with repair crews as a birth-death chain over the number of units that are down.
+//! Availability by formula: N + M units with repair crews as a birth-death chain over the number of
+//! units that are down.
 
 /// Minutes in a year of 365.25 days.
 pub const YEAR_MINUTES: f64 = 525_960.0;
 
-/// A redundant service with exponential times, whose spares take over at once. Rates are in any one unit of time.
+/// A redundant service with exponential times, whose spares take over at once. Rates are in any one
+/// unit of time.
 #[derive(Clone, Copy, Debug)]
 pub struct Chain {
     /// Number of units that must work for the service to be up.
@@ -29,7 +31,8 @@ impl Chain {
             return 1.0;
         }
         let max = self.spares + if self.fails_while_down { self.needed } else { 1 };
-        // Both probabilities are normalised over the states visited so far, so long chains do not overflow.
+        // Both probabilities are normalised over the states visited so far, so long chains do not
+        // overflow.
         let mut last_probability = 1.0;
         let mut tail_probability = 0.0;
         for down in 1..=max {

@@ -1,4 +1,6 @@
-//! Checks that the scenario's consensus protocol, and those that it is compared with, support the features that the scenario uses. Each compared protocol runs in a separate simulation, called a lane.
+//! Checks that the scenario's consensus protocol, and those that it is compared with, support the
+//! features that the scenario uses. Each compared protocol runs in a separate simulation, called a
+//! lane.
 
 use super::{CheckResult, Problem, parts};
 use crate::input::NO_CORRUPTION;

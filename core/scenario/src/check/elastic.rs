@@ -12,7 +12,8 @@ use switchyard_base::clock::Duration;
 pub const DATA_NODES: usize = 256;
 /// Maximum number of pools, autoscalers, scaling policies per direction, or schedule entries.
 const LIST_MAX: usize = 100;
-/// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores all of them.
+/// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores
+/// all of them.
 const SAMPLES_MAX: f64 = 100_000.0;
 
 pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
@@ -113,7 +114,8 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
     check_range(path, length.as_secs_f64(), 0.0, every.as_secs_f64() * SAMPLES_MAX)
 }
 
-/// Checks that `class` exists and that its tasks can be routed to specific nodes, which needs early binding.
+/// Checks that `class` exists and that its tasks can be routed to specific nodes, which needs early
+/// binding.
 pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", format!("there is no class {class:?}")))

@@ -80,7 +80,8 @@ impl Source {
         check_name("class", Some(&self.class))?;
         let defaults = self.traits();
         check_attributes(&defaults, regions)?;
-        // `Scenario` stores only the first of a source's calls, so any caller might reach this source. One that is never called gets a note instead of an error.
+        // `Scenario` stores only the first of a source's calls, so any caller might reach this
+        // source. One that is never called gets a note instead of an error.
         let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
         match (&self.arrivals, self.tasks.is_empty()) {
             (None, true) if self.think.is_some() || is_called() => {
@@ -217,7 +218,8 @@ pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Probl
     Problem::new(param, message).within(kind)
 }
 
-/// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on a node.
+/// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on
+/// a node.
 pub(super) fn check_attributes(attributes: &TaskTraits, regions: &Regions) -> CheckResult {
     for (path, amount) in
         [("cpu", attributes.cpu), ("memory", attributes.memory), ("disk", attributes.disk)]
@@ -241,7 +243,8 @@ pub(super) fn check_attributes(attributes: &TaskTraits, regions: &Regions) -> Ch
     regions.check("region", attributes.region, RegionRule::Declared)
 }
 
-/// The `[cpu, memory, disk]` capacities of the largest nodes: those that no other node matches or exceeds in every resource.
+/// The `[cpu, memory, disk]` capacities of the largest nodes: those that no other node matches or
+/// exceeds in every resource.
 pub(super) struct LargestNodes(Vec<[f64; 3]>);
 
 impl LargestNodes {
@@ -350,7 +353,8 @@ impl Regions {
         }
     }
 
-    /// Checks that `region` contains a node, the control plane or a client, so that its latencies matter.
+    /// Checks that `region` contains a node, the control plane or a client, so that its latencies
+    /// matter.
     pub fn check_used(&self, region: &str) -> CheckResult {
         if self.used.contains(region) {
             Ok(())

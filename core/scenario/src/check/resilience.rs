@@ -17,7 +17,8 @@ const NEEDS_END_TIME: &str =
     "detectors, healing, alarms and redundancy never stop: set until to end the run";
 const CLIENTS_WITH_DEPENDENCIES: &str = "clients cannot repeat tasks that wait for each other";
 
-/// The facts about a run that determine whether it accepts an input about clients, detectors, healing or spares.
+/// The facts about a run that determine whether it accepts an input about clients, detectors,
+/// healing or spares.
 #[doc(hidden)]
 pub struct ResilienceContext<'a> {
     /// Whether the run has an end time.

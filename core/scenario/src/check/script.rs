@@ -1,4 +1,5 @@
-//! Checks of the scenario's script: every step must name nodes that exist at its time, and classes that the scenario has.
+//! Checks of the scenario's script: every step must name nodes that exist at its time, and classes
+//! that the scenario has.
 
 use super::parts::{LargestNodes, Regions, check_attributes, check_range};
 use super::services::{check_rollout, check_scale, service_named};
@@ -27,7 +28,9 @@ struct NodeLifetime {
     removed: Option<Time>,
 }
 
-/// Checks `steps` in time order, in two passes: the first registers the nodes that join, and the second checks each action. `names` are the initial workers, `controls` the control nodes, and `tasks` the number of explicitly listed tasks.
+/// Checks `steps` in time order, in two passes: the first registers the nodes that join, and the
+/// second checks each action. `names` are the initial workers, `controls` the control nodes, and
+/// `tasks` the number of explicitly listed tasks.
 pub(super) fn check(
     scenario: &Scenario,
     steps: &[Step],
@@ -190,7 +193,9 @@ pub(super) fn check(
     Ok(())
 }
 
-/// Returns the prefixes of node names that are only determined at run time. Each pool has one. `w` is included if healing replaces nodes, or if the script adds unnamed nodes whose numbers depend on how far the pools have grown.
+/// Returns the prefixes of node names that are only determined at run time. Each pool has one. `w`
+/// is included if healing replaces nodes, or if the script adds unnamed nodes whose numbers depend
+/// on how far the pools have grown.
 fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
     let mut prefixes: Vec<_> =
         scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
@@ -220,7 +225,8 @@ struct Roster<'a> {
     controls: Vec<String>,
     classes: Vec<String>,
     lifetimes: BTreeMap<String, NodeLifetime>,
-    /// Prefixes of node names that are generated at run time. Steps on such nodes are accepted, and the run skips them if the node does not exist.
+    /// Prefixes of node names that are generated at run time. Steps on such nodes are accepted, and
+    /// the run skips them if the node does not exist.
     prefixes: Vec<String>,
     /// The specification of each node in `names`.
     specs: Vec<&'a NodeSpec>,
@@ -229,7 +235,8 @@ struct Roster<'a> {
 }
 
 impl<'a> Roster<'a> {
-    /// Parses `text` as a selector, unless it is a node's name. A bare word that selects no worker is treated as a mistyped name and gives `None`.
+    /// Parses `text` as a selector, unless it is a node's name. A bare word that selects no worker
+    /// is treated as a mistyped name and gives `None`.
     fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
@@ -284,7 +291,8 @@ impl<'a> Roster<'a> {
         Err(Problem::new(path, format!("at {at} no node has the label {text:?}{suggestion}")))
     }
 
-    /// Checks that at most one end of a link is a selector. Two selectors would expand to one step for each pair of workers.
+    /// Checks that at most one end of a link is a selector. Two selectors would expand to one step
+    /// for each pair of workers.
     fn check_ends(&self, from: &str, to: &str) -> CheckResult {
         if [from, to]
             .iter()
@@ -296,7 +304,8 @@ impl<'a> Roster<'a> {
         }
     }
 
-    /// Returns whether `name` is the keyword for the control node `role`, rather than the name of a worker.
+    /// Returns whether `name` is the keyword for the control node `role`, rather than the name of a
+    /// worker.
     fn is_role(&self, name: &str, role: &str) -> bool {
         name == role && !self.controls.is_empty() && !self.lifetimes.contains_key(name)
     }
@@ -438,7 +447,8 @@ impl<'a> Roster<'a> {
         }
     }
 
-    /// Checks that a partition has at least two groups, and that every name is a network endpoint in only one of them.
+    /// Checks that a partition has at least two groups, and that every name is a network endpoint
+    /// in only one of them.
     fn check_groups(&self, groups: &[Vec<String>], at: Time) -> CheckResult {
         let mut seen = BTreeMap::new();
         for (index, group) in groups.iter().enumerate() {
@@ -502,7 +512,8 @@ impl<'a> Roster<'a> {
     }
 }
 
-/// Checks that a lease read is only requested from a control plane that is configured to use leases.
+/// Checks that a lease read is only requested from a control plane that is configured to use
+/// leases.
 fn check_lease(scenario: &Scenario, mode: ReadWay) -> CheckResult {
     let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else {
         return Ok(());

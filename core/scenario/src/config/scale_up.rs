@@ -1,6 +1,7 @@
 //! Scale-up policies of more than 255 %, which the released [`Portion`] cannot hold.
 //!
-//! The structs mirror the path `autoscale.services.N.up.policies.N.by`. The [`Scenario`] has 255 % at that path.
+//! The structs mirror the path `autoscale.services.N.up.policies.N.by`. The [`Scenario`] has 255 %
+//! at that path.
 
 use crate::{Additions, Portion, Problem, Scenario, is_default};
 use serde::{Deserialize, Serialize};
@@ -42,8 +43,8 @@ pub(super) fn parse_large_percent(text: &str) -> Option<u32> {
 }
 
 impl Additions {
-    /// Returns, for each scale-up policy of the autoscaler at `index`, its percentage if that is above 255. The iterator
-    /// ends after the last such policy.
+    /// Returns, for each scale-up policy of the autoscaler at `index`, its percentage if that is
+    /// above 255. The iterator ends after the last such policy.
     pub fn scale_up_percents(&self, index: usize) -> impl Iterator<Item = Option<u32>> {
         let policies =
             self.autoscale.services.get(index).into_iter().flat_map(|scaler| &scaler.up.policies);
@@ -52,8 +53,8 @@ impl Additions {
 }
 
 impl AutoscaleAdditions {
-    /// Checks that each percentage is valid and belongs to a policy of `scenario`. The two can differ after a program has
-    /// edited the scenario.
+    /// Checks that each percentage is valid and belongs to a policy of `scenario`. The two can
+    /// differ after a program has edited the scenario.
     pub(crate) fn check(&self, scenario: &Scenario) -> Result<(), Problem> {
         let scalers = scenario.autoscale.as_ref().map_or(&[][..], |autoscale| &autoscale.services);
         for (scaler_index, scaler) in self.services.iter().enumerate() {

@@ -1,4 +1,5 @@
-//! The locations of the added keys (see `Additions`) in a file's YAML tree. They are split off for reading, and merged back for writing.
+//! The locations of the added keys (see `Additions`) in a file's YAML tree. They are split off for
+//! reading, and merged back for writing.
 
 use super::scale_up::parse_large_percent;
 use crate::ServiceTime;
@@ -17,7 +18,8 @@ enum AddedForm {
     List,
     /// A map with one of these keys.
     Kinds(&'static [&'static str]),
-    /// A percentage above 255. The released key is required, so it keeps the largest value that it can hold.
+    /// A percentage above 255. The released key is required, so it keeps the largest value that it
+    /// can hold.
     LargePercent,
 }
 
@@ -39,7 +41,8 @@ const PACE_POLICY: AddedKeys =
     AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
 
 impl AddedKeys {
-    /// Removes the additions from `node` and returns them as a tree with the same paths, or `None` if there are none.
+    /// Removes the additions from `node` and returns them as a tree with the same paths, or `None`
+    /// if there are none.
     pub fn split<'a>(&self, node: &mut Node<'a>) -> Option<Node<'a>> {
         let value = match &mut node.value {
             Value::List(items) => {
@@ -92,7 +95,8 @@ impl AddedKeys {
         }
     }
 
-    /// Merges `additions` back into `node`, reversing [`Self::split`]. An added value replaces the released key's value.
+    /// Merges `additions` back into `node`, reversing [`Self::split`]. An added value replaces the
+    /// released key's value.
     pub fn merge<'a>(&self, node: &mut Node<'a>, additions: Node<'a>) {
         match (&mut node.value, additions.value) {
             (Value::List(items), Value::List(added_entries)) => items

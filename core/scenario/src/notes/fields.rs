@@ -100,7 +100,8 @@ fn source(cx: &Context, section: &mut Section, source: &Source) {
     }
 }
 
-/// Adds notes on `warm_up`, on the calls between sources, and on the other keys in `SourceAdditions`.
+/// Adds notes on `warm_up`, on the calls between sources, and on the other keys in
+/// `SourceAdditions`.
 fn tiers(cx: &Context, root: &mut Section) {
     let Context { scenario, additions, .. } = cx;
     root.note(

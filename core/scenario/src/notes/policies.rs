@@ -82,7 +82,8 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
     Some(format!("it is not read while {controlling_param} is {value}"))
 }
 
-/// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks never move past the first level that has no quantum.
+/// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks
+/// never move past the first level that has no quantum.
 fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
     let (_, &Value::Integer(count)) =
         policy.params().find(|(param, _)| param.key == "num_queues")?
@@ -103,7 +104,8 @@ fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
     }
 }
 
-/// Returns the reason why the scenario's top-level `context_switch` cost is never charged, or `None` if it may be.
+/// Returns the reason why the scenario's top-level `context_switch` cost is never charged, or
+/// `None` if it may be.
 fn uncharged_reason(cx: &Context) -> Option<&'static str> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS);
@@ -147,7 +149,8 @@ impl<'a> PolicyUse<'a> {
         Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
     }
 
-    /// Returns one entry for each policy in `stack`. A single policy is written without a list, so its path has no index.
+    /// Returns one entry for each policy in `stack`. A single policy is written without a list, so
+    /// its path has no index.
     fn from_stack<F: Family>(path: &str, stack: &'a Stack<F>) -> Vec<Self> {
         match &stack.0[..] {
             [policy] => vec![Self::new(path, policy)],
@@ -159,7 +162,8 @@ impl<'a> PolicyUse<'a> {
         }
     }
 
-    /// Returns whether this is its family's default policy. A scenario does not record whether a default was set explicitly.
+    /// Returns whether this is its family's default policy. A scenario does not record whether a
+    /// default was set explicitly.
     fn is_default(&self) -> bool {
         const DEFAULTS: [(&str, &str); 4] = [
             ("queue", "fcfs"),
@@ -170,7 +174,8 @@ impl<'a> PolicyUse<'a> {
         DEFAULTS.contains(&(self.family, self.key))
     }
 
-    /// Returns whether this queue discipline affects batch jobs, which only use its processor sharing and its context switch cost.
+    /// Returns whether this queue discipline affects batch jobs, which only use its processor
+    /// sharing and its context switch cost.
     fn affects_jobs(&self) -> bool {
         self.key == "processor_sharing"
             || self.changed_params().any(|param| param == "context_switch")

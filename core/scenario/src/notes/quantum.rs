@@ -1,4 +1,5 @@
-//! A note for a time quantum in whole seconds when the tasks take milliseconds, which nearly always means that the unit was forgotten.
+//! A note for a time quantum in whole seconds when the tasks take milliseconds, which nearly always
+//! means that the unit was forgotten.
 
 use super::{Context, Note};
 use switchyard_base::clock::{Duration, SECOND};

@@ -18,7 +18,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let latency =
         network.latency.as_ref().map_or(Network::REPLICATED_LATENCY, |latency| latency.mean());
     let one_way = latency + longest_distance(network, nodes.into());
-    // A request for a vote waits for a disk on both sides. The pings of primary-backup wait for none, unless a disk stalls.
+    // A request for a vote waits for a disk on both sides. The pings of primary-backup wait for
+    // none, unless a disk stalls.
     let [timeout, _] = params.patience();
     let write = if params.waits_for_all() && sync < timeout { Duration::ZERO } else { sync };
     let round_trip = one_way + one_way + write + write;

@@ -5,7 +5,8 @@ use serde::ser::{Serialize, Serializer};
 use std::fmt;
 use switchyard_base::clock::Duration;
 
-/// Eviction delay: the time for which containers stay bound to a node that was declared dead before they are replaced.
+/// Eviction delay: the time for which containers stay bound to a node that was declared dead before
+/// they are replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EvictionDelay {
     /// Eviction this long after the node was declared dead.

@@ -14,12 +14,14 @@ pub struct Health {
     pub interval: Duration,
     /// Timeout of one check. Default 30 s.
     pub timeout: Duration,
-    /// Failure threshold: the number of consecutive failed checks that make the container unhealthy. Default 3.
+    /// Failure threshold: the number of consecutive failed checks that make the container
+    /// unhealthy. Default 3.
     pub retries: u32,
-    /// Grace period after the start, in which failed checks do not count until one has passed. Default 0 s.
+    /// Grace period after the start, in which failed checks do not count until one has passed.
+    /// Default 0 s.
     pub start_period: Duration,
-    /// Initial delay: the time from the start, or from passing `startup`, to the first check. Default: one check
-    /// interval.
+    /// Initial delay: the time from the start, or from passing `startup`, to the first check.
+    /// Default: one check interval.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delay: Option<Duration>,
     /// Interval between checks during `start_period`, until one has passed. Default: `interval`.
@@ -28,7 +30,8 @@ pub struct Health {
     /// Success threshold: the number of consecutive checks that must pass. Default 1.
     #[serde(skip_serializing_if = "is_one")]
     pub successes: u32,
-    /// Action on an unhealthy container; `startup` and `liveness` allow only `restart`. Default `restart`.
+    /// Action on an unhealthy container; `startup` and `liveness` allow only `restart`. Default
+    /// `restart`.
     #[serde(skip_serializing_if = "is_default")]
     pub unhealthy: Unhealthy,
 }
@@ -72,8 +75,8 @@ pub enum Failure {
     Hang,
 }
 
-/// Restart policy and backoff for a container that exits or fails its checks. The delay doubles with each consecutive
-/// failure.
+/// Restart policy and backoff for a container that exits or fails its checks. The delay doubles
+/// with each consecutive failure.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
@@ -81,7 +84,8 @@ pub struct Restart {
     /// Restart policy. Default: `always`, or `on_failure` for a job.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub policy: Option<RestartPolicy>,
-    /// Delay before the first restart; if it is set, `backoff` is the delay before the second. Default: `backoff`.
+    /// Delay before the first restart; if it is set, `backoff` is the delay before the second.
+    /// Default: `backoff`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first: Option<Duration>,
     /// Initial backoff: the delay before the first restart. Default 10 s.
@@ -138,7 +142,8 @@ impl Default for Restart {
 }
 
 impl Restart {
-    /// Returns the restart delay after `failures` consecutive failures, counted from 1. The sequence is `first` if it is set, then `backoff`, which doubles each time up to `max`.
+    /// Returns the restart delay after `failures` consecutive failures, counted from 1. The
+    /// sequence is `first` if it is set, then `backoff`, which doubles each time up to `max`.
     pub fn delay(&self, failures: u32) -> Duration {
         let doublings = match self.first {
             Some(first) if failures <= 1 => return first,

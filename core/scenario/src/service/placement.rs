@@ -1,4 +1,5 @@
-//! Placement constraints and preferences of containers: taints, tolerations, node and pod affinity, and topology spread. They have the same meaning as in the kube-scheduler.
+//! Placement constraints and preferences of containers: taints, tolerations, node and pod affinity,
+//! and topology spread. They have the same meaning as in the kube-scheduler.
 
 use super::{is_default, is_one, one_u16};
 use serde::{Deserialize, Serialize};
@@ -35,7 +36,8 @@ pub enum TaintEffect {
     NoSchedule,
     /// Containers without a toleration prefer other nodes.
     PreferNoSchedule,
-    /// Containers without a toleration are not scheduled on the node. Taints do not change during a run, so no container is evicted by one.
+    /// Containers without a toleration are not scheduled on the node. Taints do not change during a
+    /// run, so no container is evicted by one.
     NoExecute,
 }
 
@@ -44,7 +46,8 @@ pub enum TaintEffect {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Toleration {
-    /// Taint key to match; an empty key with the operator `exists` matches every taint. Default: empty.
+    /// Taint key to match; an empty key with the operator `exists` matches every taint. Default:
+    /// empty.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub key: String,
     /// Operator that compares the taint's value. Default `equal`.
@@ -83,8 +86,8 @@ pub struct Expression {
     /// Operator that compares the label with `values`. Default `in`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub operator: Operator,
-    /// Values to compare with: at least 1 for `in` and `not_in`, and exactly 1 quoted integer for `gt` and `lt`.
-    /// Default: none.
+    /// Values to compare with: at least 1 for `in` and `not_in`, and exactly 1 quoted integer for
+    /// `gt` and `lt`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<String>,
 }
@@ -130,8 +133,8 @@ pub struct Affinity {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct NodeAffinity {
-    /// Required terms: the node must match at least 1 term, and each term is a list of requirements that must all hold.
-    /// Default: any node.
+    /// Required terms: the node must match at least 1 term, and each term is a list of requirements
+    /// that must all hold. Default: any node.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub required: Vec<Match>,
     /// Preferred terms: nodes that match them score higher. Default: none.
@@ -163,18 +166,20 @@ pub struct PodAffinity {
     pub preferred: Vec<PodPreference>,
 }
 
-/// Required term of a pod affinity or anti-affinity: the containers with certain labels in the same topology domain.
+/// Required term of a pod affinity or anti-affinity: the containers with certain labels in the same
+/// topology domain.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PodTerm {
     /// Label selector for the other containers: requirements that must all hold.
     pub labels: Match,
-    /// Topology key: nodes with the same value of this label form one domain. Default `kubernetes.io/hostname`.
+    /// Topology key: nodes with the same value of this label form one domain. Default
+    /// `kubernetes.io/hostname`.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
     pub topology: String,
-    /// Label keys whose values must equal those of the container being placed; keys that it lacks are ignored.
-    /// Default: none.
+    /// Label keys whose values must equal those of the container being placed; keys that it lacks
+    /// are ignored. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub match_label_keys: Vec<String>,
     /// Label keys whose values must differ from those of the container being placed. Default: none.
@@ -191,11 +196,12 @@ pub struct PodPreference {
     pub weight: u8,
     /// Label selector for the other containers: requirements that must all hold.
     pub labels: Match,
-    /// Topology key: nodes with the same value of this label form one domain. Default `kubernetes.io/hostname`.
+    /// Topology key: nodes with the same value of this label form one domain. Default
+    /// `kubernetes.io/hostname`.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
     pub topology: String,
-    /// Label keys whose values must equal those of the container being placed; keys that it lacks are ignored.
-    /// Default: none.
+    /// Label keys whose values must equal those of the container being placed; keys that it lacks
+    /// are ignored. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub match_label_keys: Vec<String>,
     /// Label keys whose values must differ from those of the container being placed. Default: none.
@@ -208,10 +214,12 @@ pub struct PodPreference {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Spread {
-    /// Maximum skew: the number of containers by which a domain may exceed the emptiest one. Default 1.
+    /// Maximum skew: the number of containers by which a domain may exceed the emptiest one.
+    /// Default 1.
     #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub max_skew: u16,
-    /// Topology key: nodes with the same value of this label form one domain. Default `kubernetes.io/hostname`.
+    /// Topology key: nodes with the same value of this label form one domain. Default
+    /// `kubernetes.io/hostname`.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
     pub topology: String,
     /// Label selector for the containers that are counted. Default: those of the same service.
@@ -220,23 +228,24 @@ pub struct Spread {
     /// Action when the constraint cannot be satisfied. Default `do_not_schedule`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unsatisfied: Unsatisfied,
-    /// Minimum number of domains; with fewer, the emptiest domain counts as having 0 containers. Default 1.
+    /// Minimum number of domains; with fewer, the emptiest domain counts as having 0 containers.
+    /// Default 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_domains: Option<u16>,
-    /// Label keys whose values must equal those of the container being placed; keys that it lacks are ignored.
-    /// Default: none.
+    /// Label keys whose values must equal those of the container being placed; keys that it lacks
+    /// are ignored. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub match_label_keys: Vec<String>,
-    /// Node affinity policy: whether nodes that fail the container's node selector or affinity count for the skew.
-    /// Default `honor`.
+    /// Node affinity policy: whether nodes that fail the container's node selector or affinity
+    /// count for the skew. Default `honor`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub node_affinity_policy: NodeAffinityPolicy,
-    /// Node taints policy: whether nodes with taints that the container does not tolerate count for the skew.
-    /// Default `ignore`.
+    /// Node taints policy: whether nodes with taints that the container does not tolerate count for
+    /// the skew. Default `ignore`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub node_taints_policy: NodeTaintsPolicy,
-    /// Whether nodes without the topology label are scored by the other constraints instead of ranking last; for
-    /// `schedule_anyway` only. Default false.
+    /// Whether nodes without the topology label are scored by the other constraints instead of
+    /// ranking last; for `schedule_anyway` only. Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub optional: bool,
 }

@@ -14,21 +14,22 @@ pub enum Portion {
     Percent(u8),
 }
 
-/// Rolling update strategy. To recreate all containers at once, set `surge: 0` and `unavailable: 100%`.
+/// Rolling update strategy. To recreate all containers at once, set `surge: 0` and
+/// `unavailable: 100%`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct UpdateStrategy {
-    /// Maximum surge: the containers allowed above `replicas` during an update; a percentage is rounded up.
-    /// Default 25%.
+    /// Maximum surge: the containers allowed above `replicas` during an update; a percentage is
+    /// rounded up. Default 25%.
     pub surge: Portion,
-    /// Maximum number of `replicas` that may be unavailable during an update; a percentage is rounded down.
-    /// Default 25%.
+    /// Maximum number of `replicas` that may be unavailable during an update; a percentage is
+    /// rounded down. Default 25%.
     pub unavailable: Portion,
 }
 
-/// Disruption budget, which limits evictions by drains. It needs exactly one of its 2 fields; percentages are rounded
-/// up.
+/// Disruption budget, which limits evictions by drains. It needs exactly one of its 2 fields;
+/// percentages are rounded up.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
@@ -48,7 +49,9 @@ impl Default for UpdateStrategy {
 }
 
 impl UpdateStrategy {
-    /// Returns the maximum surge and the maximum number of unavailable containers for `replicas`. If both round to 0, one container may be unavailable, since otherwise none could be replaced.
+    /// Returns the maximum surge and the maximum number of unavailable containers for `replicas`.
+    /// If both round to 0, one container may be unavailable, since otherwise none could be
+    /// replaced.
     pub fn bounds(&self, replicas: u16) -> (u16, u16) {
         match (self.surge.resolve_ceil(replicas), self.unavailable.resolve_floor(replicas)) {
             (0, 0) => (0, 1),
@@ -69,7 +72,8 @@ impl Budget {
 }
 
 impl Portion {
-    /// Returns the number of containers that this portion of `total` amounts to, rounding a percentage up.
+    /// Returns the number of containers that this portion of `total` amounts to, rounding a
+    /// percentage up.
     pub fn resolve_ceil(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
@@ -82,7 +86,8 @@ impl Portion {
         self.resolve_ceil(total)
     }
 
-    /// Returns the number of containers that this portion of `total` amounts to, rounding a percentage down.
+    /// Returns the number of containers that this portion of `total` amounts to, rounding a
+    /// percentage down.
     pub fn resolve_floor(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
@@ -156,7 +161,8 @@ impl Visitor<'_> for PortionVisitor {
         let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
         let max = self.max;
         let error = || {
-            // Valid scale-up percentages above 255 never reach this visitor, because they are read into `Additions`.
+            // Valid scale-up percentages above 255 never reach this visitor, because they are read
+            // into `Additions`.
             E::custom(if max == u8::MAX {
                 format!(
                     "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down"

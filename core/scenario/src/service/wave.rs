@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use switchyard_base::order::Gather as _;
 
 impl Scenario {
-    /// Returns the start wave of each service: 0 if it has no dependencies, and otherwise one more than the latest wave that it depends on. Dependencies on unknown services are ignored.
+    /// Returns the start wave of each service: 0 if it has no dependencies, and otherwise one more
+    /// than the latest wave that it depends on. Dependencies on unknown services are ignored.
     ///
     /// # Errors
-    /// Returns an error if the dependencies form a cycle. The error holds the index of a service on the cycle, and a message that lists the cycle.
+    /// Returns an error if the dependencies form a cycle. The error holds the index of a service on
+    /// the cycle, and a message that lists the cycle.
     pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
         let index_by_name: BTreeMap<_, _> = self
             .services
@@ -37,7 +39,8 @@ impl Scenario {
         if let Some(waves) = waves.iter().copied().collect() {
             return Ok(waves);
         }
-        // A service without a wave depends on another without one: following these leads into a cycle.
+        // A service without a wave depends on another without one: following these leads into a
+        // cycle.
         let blocked_by =
             |index: usize| dependencies(index).copied().find(|other| waves[*other].is_none());
         let mut path = Vec::new();

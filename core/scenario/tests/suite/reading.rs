@@ -1,4 +1,5 @@
-//! Tests of scenario parsing. Most cases pair a text with the exact error and position that it must produce.
+//! Tests of scenario parsing. Most cases pair a text with the exact error and position that it must
+//! produce.
 
 use switchyard_scenario::Scenario;
 

@@ -1,4 +1,5 @@
-//! Selects an example for each policy: a built-in scenario that uses the policy, and whose expectations fail under the adjacent policies in its family's table.
+//! Selects an example for each policy: a built-in scenario that uses the policy, and whose
+//! expectations fail under the adjacent policies in its family's table.
 
 use super::{SCENARIOS, scenario};
 use switchyard_base::clock::Time;
@@ -62,7 +63,8 @@ impl Slot for Consensus {
     }
 }
 
-/// Implements `Slot` for families of which a scenario may have no policy, or several. Only the first policy counts.
+/// Implements `Slot` for families of which a scenario may have no policy, or several. Only the
+/// first policy counts.
 macro_rules! optional_slots {
     ($($family:ty, $path:literal, $($field:tt).+;)*) => {$(
         impl Slot for $family {
@@ -94,7 +96,8 @@ pub fn neighbours<F: Family>(index: usize) -> impl Iterator<Item = &'static Entr
 /// The older name of [`neighbours`].
 pub use self::neighbours as beside;
 
-/// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated expectations. Returns `None` if the overrides are rejected or the scenario does not run.
+/// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated
+/// expectations. Returns `None` if the overrides are rejected or the scenario does not run.
 pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Claim>> {
     let scenario = match (overrides, &scenario.control) {
         ([], _) => scenario.clone(),
@@ -110,7 +113,8 @@ pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Cl
     Some(claims(&scenario, &world.view(), &world))
 }
 
-/// Returns how many of the policies in `alternatives` fail the scenario's expectations when they replace its policy.
+/// Returns how many of the policies in `alternatives` fail the scenario's expectations when they
+/// replace its policy.
 fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
     let meets_expectations = |policy: &str| {
         let claims = outcome(scenario, &[(F::PATH, policy)]);
@@ -119,14 +123,16 @@ fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
     alternatives.iter().filter(|policy| !meets_expectations(policy)).count()
 }
 
-/// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations under each of `alternatives`.
+/// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations
+/// under each of `alternatives`.
 pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
     matching::<F>(name, key).is_some_and(|(candidate, _)| {
         failing_count::<F>(&candidate, alternatives) == alternatives.len()
     })
 }
 
-/// Counts the scenario's non-default features, as a measure of its complexity. A family's default is the first policy in its table, which is the simplest.
+/// Counts the scenario's non-default features, as a measure of its complexity. A family's default
+/// is the first policy in its table, which is the simplest.
 fn non_default_count(scenario: &Scenario) -> usize {
     fn non_default<F: Slot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
@@ -143,7 +149,10 @@ fn non_default_count(scenario: &Scenario) -> usize {
         + scenario.alarms.len()
 }
 
-/// Returns the scenario among `names` that best demonstrates the policy at `index` in its family's table. At least one adjacent policy in the table must fail the scenario's expectations. Prefers the fewest non-default features, then the most failing adjacent policies, then the shortest source.
+/// Returns the scenario among `names` that best demonstrates the policy at `index` in its family's
+/// table. At least one adjacent policy in the table must fail the scenario's expectations. Prefers
+/// the fewest non-default features, then the most failing adjacent policies, then the shortest
+/// source.
 pub fn best_example<F: Slot>(
     index: usize,
     names: impl IntoIterator<Item = &'static str>,
@@ -155,7 +164,8 @@ pub fn best_example<F: Slot>(
         .map(|(name, (candidate, length))| (non_default_count(&candidate), candidate, length, name))
         .collect();
     candidates.order_by_key(|candidate| candidate.0);
-    // Run the simplest scenarios first, and the others only if none of those demonstrates the policy.
+    // Run the simplest scenarios first, and the others only if none of those demonstrates the
+    // policy.
     candidates.chunk_by(|a, b| a.0 == b.0).find_map(|group| {
         let ranks = group.iter().map(|(_, candidate, length, name)| {
             (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name)
@@ -167,7 +177,9 @@ pub fn best_example<F: Slot>(
 /// The older name of [`best_example`].
 pub use self::best_example as shown;
 
-/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`. Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test those features and not the policies.
+/// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
+/// Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test
+/// those features and not the policies.
 fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) =
@@ -191,7 +203,8 @@ mod tests {
         assert!(shows::<Balance>("sixteen-queues", "random", &["round_robin"]));
         assert!(!shows::<Balance>("sixteen-queues", "greedy", &["round_robin"]));
         assert!(!shows::<Balance>("nowhere", "random", &[]));
-        // `exaggeration` (wrong predictions) also demonstrates shortest job first, but is more complex.
+        // `exaggeration` (wrong predictions) also demonstrates shortest job first, but is more
+        // complex.
         assert_eq!(
             best_example::<Queue>(1, ["convoy-fcfs", "exaggeration", "convoy-sjf"]),
             Some("convoy-sjf")

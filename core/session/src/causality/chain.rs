@@ -1,6 +1,11 @@
-//! Causal chains. A chain follows the causes of an event back to the workload, a user input, the scenario's script, a random fault or the start of the run.
+//! Causal chains. A chain follows the causes of an event back to the workload, a user input, the
+//! scenario's script, a random fault or the start of the run.
 //!
-//! Most events record their cause. For the others, the cause is inferred from the trace: a task starts because of its previous event; a leader sends heartbeats because it was elected; a timer fires because messages stopped arriving, which has a cause too. A contributing cause is attached to a link but not followed. If two inputs in the same microsecond could both be the cause, they are not distinguished.
+//! Most events record their cause. For the others, the cause is inferred from the trace: a task
+//! starts because of its previous event; a leader sends heartbeats because it was elected; a timer
+//! fires because messages stopped arriving, which has a cause too. A contributing cause is attached
+//! to a link but not followed. If two inputs in the same microsecond could both be the cause, they
+//! are not distinguished.
 
 use super::cone::send_seq;
 use super::kinds::{can_cause, is_arrival, is_fault, is_not_in_transit, may_be_input};
@@ -14,7 +19,8 @@ use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 
 /// The maximum number of links in a chain.
 pub const LINKS_MAX: usize = 256;
-/// The number of recent events of a task or container that are searched for one at a particular site.
+/// The number of recent events of a task or container that are searched for one at a particular
+/// site.
 const RECENT_EVENTS_MAX: usize = 16;
 
 /// The relation between an event and the earlier event that is next in its causal chain.
@@ -79,18 +85,21 @@ pub enum Origin {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Chain {
-    /// The explained event, followed by its cause, that event's cause, and so on. Invariant: sequence numbers descend.
+    /// The explained event, followed by its cause, that event's cause, and so on. Invariant:
+    /// sequence numbers descend.
     pub links: Vec<Link>,
     /// The origin of the last link.
     pub origin: Origin,
 }
 
-/// Returns the causal chain of event `seq` on the current branch, or `None` if the event is no longer retained.
+/// Returns the causal chain of event `seq` on the current branch, or `None` if the event is no
+/// longer retained.
 pub fn chain(session: &Session, seq: Seq) -> Option<Chain> {
     CausalHistory::from_session(session).chain(seq)
 }
 
-/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns `None` if the event came from outside the simulated system.
+/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns
+/// `None` if the event came from outside the simulated system.
 pub fn cause(session: &Session, seq: Seq) -> Option<(EdgeKind, Seq)> {
     let history = CausalHistory::from_session(session);
     let (edge, cause, _) = history.step(history.trace.get(seq)?).ok()?;
@@ -151,7 +160,8 @@ impl<'a> CausalHistory<'a> {
         self.reason(event).ok_or(if is_from_start { Origin::Start } else { Origin::Forgotten })
     }
 
-    /// Returns the origin of an event without a recorded cause, if it comes from outside the simulated system.
+    /// Returns the origin of an event without a recorded cause, if it comes from outside the
+    /// simulated system.
     fn external_origin(&self, event: &Event) -> Option<Origin> {
         if !may_be_input(event) {
             return None;
@@ -190,7 +200,8 @@ impl<'a> CausalHistory<'a> {
         })
     }
 
-    /// Returns a contributing cause that the trace does not record. If a task is assigned because another task ended, this is the assigned task's own previous event.
+    /// Returns a contributing cause that the trace does not record. If a task is assigned because
+    /// another task ended, this is the assigned task's own previous event.
     fn implicit_cause(&self, event: &Event, cause: Seq) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskAssigned { .. } = event.kind else { return None };
         let subject = self.subject(event)?;
@@ -201,7 +212,8 @@ impl<'a> CausalHistory<'a> {
         self.previous_event(event, subject).map(|earlier| (EdgeKind::Before, earlier))
     }
 
-    /// Returns the event in which a task released the processor at the instant when the task of `event` started.
+    /// Returns the event in which a task released the processor at the instant when the task of
+    /// `event` started.
     fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
         let simultaneous =
@@ -218,7 +230,8 @@ impl<'a> CausalHistory<'a> {
         Some((EdgeKind::Room, release.seq))
     }
 
-    /// Returns the cause of an event that recurs on a timer which only the node's state keeps running, such as a heartbeat.
+    /// Returns the cause of an event that recurs on a timer which only the node's state keeps
+    /// running, such as a heartbeat.
     fn periodic_cause(&self, event: &Event) -> Option<Reason> {
         let since_last = |predicate: fn(&EventKind) -> bool| {
             let mut earlier = events_before(self.trace, event.seq);
@@ -252,7 +265,8 @@ impl<'a> CausalHistory<'a> {
         }
     }
 
-    /// Returns the previous event of `subject`, preferring a recent one at the same site as `event`.
+    /// Returns the previous event of `subject`, preferring a recent one at the same site as
+    /// `event`.
     fn previous_event(&self, event: &Event, subject: Entity) -> Option<Seq> {
         let concerns_subject =
             |earlier: &&Event| self.subject(earlier) == Some(subject) && is_not_in_transit(earlier);

@@ -1,6 +1,10 @@
-//! The causal past and future of one event: the events that can have caused it, and those that it can have caused.
+//! The causal past and future of one event: the events that can have caused it, and those that it
+//! can have caused.
 //!
-//! The events at one site (a node or the client) are totally ordered, so there the past is everything up to one event and the future is everything from one event on. A cone is therefore two events per site, found by one pass in each direction. A lost message reaches no site: the loss is in the future of the send event and causes nothing.
+//! The events at one site (a node or the client) are totally ordered, so there the past is
+//! everything up to one event and the future is everything from one event on. A cone is therefore
+//! two events per site, found by one pass in each direction. A lost message reaches no site: the
+//! loss is in the future of the send event and causes nothing.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -36,7 +40,8 @@ impl Cone {
     }
 }
 
-/// Returns the cone of the event `target`, restricted to the events in `window`. Returns `None` if `target` is outside `window` or no longer retained. Takes one pass over the window.
+/// Returns the cone of the event `target`, restricted to the events in `window`. Returns `None` if
+/// `target` is outside `window` or no longer retained. Takes one pass over the window.
 pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
     let first = window.start.max(trace.first());
     let event = trace.get(target).filter(|event| event.seq >= first && event.seq < window.end)?;
@@ -107,7 +112,8 @@ mod tests {
     use switchyard_base::ids::{NodeId, TaskId};
     use switchyard_trace::trace::{DropReason, MessageKind, Sink as _};
 
-    /// Builds a trace from `(site, action)` pairs. Actions are `.` (a local event), `>n` (send to site n), `<k` (deliver the message sent by event k) and `xk` (lose that message).
+    /// Builds a trace from `(site, action)` pairs. Actions are `.` (a local event), `>n` (send to
+    /// site n), `<k` (deliver the message sent by event k) and `xk` (lose that message).
     fn trace(steps: &[(u16, &str)]) -> Trace {
         let mut trace = Trace::new(100);
         for (seq, (site, action)) in steps.iter().enumerate() {

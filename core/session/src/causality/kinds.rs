@@ -4,7 +4,8 @@ use switchyard_consensus::{Milestone, Role};
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
 
-/// Returns whether `event` is neither the sending nor the loss of a message. A message only affects its task once it is delivered.
+/// Returns whether `event` is neither the sending nor the loss of a message. A message only affects
+/// its task once it is delivered.
 pub(super) fn is_not_in_transit(event: &Event) -> bool {
     !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDropped { .. })
 }
@@ -30,7 +31,8 @@ pub(super) fn may_be_input(event: &Event) -> bool {
         )
 }
 
-/// Returns whether `kind` is a fault, a recovery or a similar event that only an external input can cause.
+/// Returns whether `kind` is a fault, a recovery or a similar event that only an external input can
+/// cause.
 pub(super) fn is_fault(kind: &EventKind) -> bool {
     matches!(
         kind.incident(),
@@ -88,7 +90,8 @@ pub(super) fn can_cause(input: &Input, kind: &EventKind) -> bool {
     }
 }
 
-/// Returns whether a control node becomes a candidate or pre-candidate for leader, or would if it were not barred.
+/// Returns whether a control node becomes a candidate or pre-candidate for leader, or would if it
+/// were not barred.
 pub(super) fn is_candidacy(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
     matches!(

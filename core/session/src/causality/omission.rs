@@ -1,4 +1,6 @@
-//! Causes by omission: events that happened because another did not. A timer fired because messages stopped arriving, a node was declared dead because its heartbeats stopped, or a message was lost because a fault blocked it.
+//! Causes by omission: events that happened because another did not. A timer fired because messages
+//! stopped arriving, a node was declared dead because its heartbeats stopped, or a message was lost
+//! because a fault blocked it.
 
 use super::chain::EdgeKind;
 use super::cone::send_seq;
@@ -15,10 +17,12 @@ pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Ev
     trace.until(seq).rev().take(LOOK_BACK_MAX)
 }
 
-/// The explanation of an event: the kind of relation, the main cause, and an optional contributing cause.
+/// The explanation of an event: the kind of relation, the main cause, and an optional contributing
+/// cause.
 pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 
-/// Explains a dropped message. The main cause is the fault that blocked it, and the send event contributes.
+/// Explains a dropped message. The main cause is the fault that blocked it, and the send event
+/// contributes.
 pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::MessageDropped { message, reason, .. } = event.kind else { return None };
     let sent = trace.get(message)?;
@@ -71,7 +75,8 @@ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     Some((if was_candidate { EdgeKind::Undecided } else { EdgeKind::Timer }, timer_reset.seq, None))
 }
 
-/// Finds the fault that silenced `sender` after the message `last_received`. Falls back to a message from `sender` that was lost since, and then to `last_received` itself.
+/// Finds the fault that silenced `sender` after the message `last_received`. Falls back to a
+/// message from `sender` that was lost since, and then to `last_received` itself.
 fn explain_silence(
     trace: &Trace,
     event: &Event,
@@ -121,7 +126,9 @@ fn is_from_leader(kind: &EventKind) -> bool {
     matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(Purpose::is_from_leader))
 }
 
-/// Returns whether a Raft replica leaves its election timer running at `event`, because it only adopted the term of a candidate that it refuses to vote for. A leader that steps down starts its timer even then.
+/// Returns whether a Raft replica leaves its election timer running at `event`, because it only
+/// adopted the term of a candidate that it refuses to vote for. A leader that steps down starts its
+/// timer even then.
 fn keeps_timer(trace: &Trace, event: &Event) -> bool {
     let later = |count| trace.get(Seq(event.seq.0 + count));
     let is_refusal = |next: &Event| {

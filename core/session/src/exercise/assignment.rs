@@ -1,6 +1,9 @@
-//! Assignments: an exercise together with its title, task and hints. An assignment is built in, or written by a teacher and loaded from a file or a link.
+//! Assignments: an exercise together with its title, task and hints. An assignment is built in, or
+//! written by a teacher and loaded from a file or a link.
 //!
-//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion codes identify it and stay valid when only its wording changes.
+//! A link is `e1.` followed by the file as JSON, compressed and encoded like the link to a run. A
+//! teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion
+//! codes identify it and stay valid when only its wording changes.
 
 use super::file::{ExerciseFile, INPUTS, parse_goals};
 use super::{
@@ -25,7 +28,8 @@ const TEXT_MAX: usize = 1_000_000;
 const PARTS_MAX: usize = 32;
 /// The maximum length of a student ID, in characters.
 const STUDENT_MAX: usize = 100;
-/// The maximum number of simulation steps in a teacher's exercise. Every input of a student replays the whole run.
+/// The maximum number of simulation steps in a teacher's exercise. Every input of a student replays
+/// the whole run.
 const STEPS_MAX: u64 = 1_000_000;
 
 /// An exercise together with the texts shown to the student.
@@ -57,7 +61,8 @@ impl Assignment {
         Some(Self::from_parts(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
     }
 
-    /// Wraps any released version of a built-in exercise, with the texts of the current version and no student.
+    /// Wraps any released version of a built-in exercise, with the texts of the current version and
+    /// no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
         let mut file = Self::builtin(exercise.key)?.file;
         if let Some((released, student_seeds)) =
@@ -84,10 +89,12 @@ impl Assignment {
         }
     }
 
-    /// Parses the key of a built-in exercise, a link, a URL that contains a link, or the contents of an exercise file.
+    /// Parses the key of a built-in exercise, a link, a URL that contains a link, or the contents
+    /// of an exercise file.
     ///
     /// # Errors
-    /// Returns an error if `text` is too long, or is an unknown key, a damaged link or an invalid exercise.
+    /// Returns an error if `text` is too long, or is an unknown key, a damaged link or an invalid
+    /// exercise.
     pub fn parse(text: &str) -> Result<Self, String> {
         let trimmed = text.trim();
         if text.len() > TEXT_MAX {
@@ -120,7 +127,8 @@ impl Assignment {
         value.strip_prefix(LINK_PREFIX).filter(|_| !text.contains('\n'))
     }
 
-    /// Returns whether `text` looks like an exercise file, valid or not. A scenario file never has a `scenario` field.
+    /// Returns whether `text` looks like an exercise file, valid or not. A scenario file never has
+    /// a `scenario` field.
     pub fn is_file(text: &str) -> bool {
         let has_key = |key: &str| {
             text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key))
@@ -128,7 +136,8 @@ impl Assignment {
         has_key("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has_key)
     }
 
-    /// Creates a teacher's exercise, code exercise or prediction (a multiple-choice question about the run) from `file`.
+    /// Creates a teacher's exercise, code exercise or prediction (a multiple-choice question about
+    /// the run) from `file`.
     ///
     /// # Errors
     /// Returns an error if `file` is invalid or exceeds a limit.
@@ -252,7 +261,8 @@ impl Assignment {
         self.exercise.grade_with(&self.additions, inputs)
     }
 
-    /// Returns the exercise's rules. Their scenario lacks the keys added after 0.1.0: see [`Assignment::config`] and [`Assignment::grade`].
+    /// Returns the exercise's rules. Their scenario lacks the keys added after 0.1.0: see
+    /// [`Assignment::config`] and [`Assignment::grade`].
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
@@ -292,7 +302,9 @@ impl Assignment {
         }
     }
 
-    /// Returns the assignment for one student. Completion codes then contain `id`, which also selects one of the file's `student_seeds`. The ID is truncated to 100 characters, and an empty ID means no student.
+    /// Returns the assignment for one student. Completion codes then contain `id`, which also
+    /// selects one of the file's `student_seeds`. The ID is truncated to 100 characters, and an
+    /// empty ID means no student.
     #[must_use]
     pub fn for_student(mut self, id: &str) -> Self {
         let id: String =
@@ -311,7 +323,8 @@ impl Assignment {
         self.student.as_deref()
     }
 
-    /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own or any student's seed.
+    /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own
+    /// or any student's seed.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
         super::for_run(self.exercise.clone(), &self.file.student_seeds, scenario)
     }
@@ -323,7 +336,9 @@ impl Assignment {
     /// Returns the completion code for `inputs` that solve the exercise.
     ///
     /// # Errors
-    /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case it contains their grade. A code exercise has no completion code and returns [`Refused::Unknown`].
+    /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter
+    /// case it contains their grade. A code exercise has no completion code and returns
+    /// [`Refused::Unknown`].
     pub fn code(&self, inputs: &[Step]) -> Result<String, Refused> {
         if self.coding.is_some() {
             return Err(Refused::Unknown(self.name.clone()));
@@ -331,10 +346,12 @@ impl Assignment {
         code::make_code(&self.name, (&self.exercise, &self.additions), self.student(), inputs)
     }
 
-    /// Verifies a completion code for this exercise, or for an earlier version of a built-in one, by replaying it.
+    /// Verifies a completion code for this exercise, or for an earlier version of a built-in one,
+    /// by replaying it.
     ///
     /// # Errors
-    /// Returns an error if the code does not prove a solution. The error is [`Refused::Unknown`] if the code is for another exercise, or if this is a prediction or a code exercise.
+    /// Returns an error if the code does not prove a solution. The error is [`Refused::Unknown`] if
+    /// the code is for another exercise, or if this is a prediction or a code exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
         let earlier_version = |name: &str| {
@@ -347,7 +364,8 @@ impl Assignment {
     }
 }
 
-/// Rewrites `1.0` as `1`, recursively. YAML and JSON spell whole numbers differently, but an exercise's file and link must hash to the same name.
+/// Rewrites `1.0` as `1`, recursively. YAML and JSON spell whole numbers differently, but an
+/// exercise's file and link must hash to the same name.
 fn normalize_integers(value: &mut Value) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(normalize_integers),

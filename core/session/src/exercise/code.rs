@@ -1,4 +1,5 @@
-//! Completion codes, which prove that an exercise was solved: encoding, decoding and verification by replay.
+//! Completion codes, which prove that an exercise was solved: encoding, decoding and verification
+//! by replay.
 
 use super::{Exercise, Grade, RuleViolation, released};
 use base64::Engine as _;
@@ -19,7 +20,8 @@ pub const CODE_LIMIT: usize = 4_000;
 /// The maximum decompressed size of a code's inputs, in bytes.
 const INPUTS_LIMIT: usize = 65_536;
 
-/// The number of slightly perturbed runs that are tried for a code from an earlier version of the program.
+/// The number of slightly perturbed runs that are tried for a code from an earlier version of the
+/// program.
 const NEARBY_RUNS_MAX: u64 = 48;
 /// The maximum shift of an input's time in a perturbed run, in percent.
 const SHIFT_PERCENT_MAX: u64 = 10;
@@ -61,7 +63,8 @@ pub enum Refused {
     Changed,
     /// The exercise does not allow the code's inputs.
     Foul(RuleViolation),
-    /// The inputs produce a different run in this version of the program, and solve neither that run nor a nearby one.
+    /// The inputs produce a different run in this version of the program, and solve neither that
+    /// run nor a nearby one.
     OtherRun,
     /// The code's inputs do not solve the exercise.
     Unsolved(Grade),
@@ -104,12 +107,14 @@ pub fn is_intact(code: &str) -> bool {
 /// Returns the completion code for `inputs` that solve `exercise`.
 ///
 /// # Errors
-/// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case it contains their grade.
+/// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case
+/// it contains their grade.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
     make_code(&versioned_name(exercise), (exercise, &Additions::default()), None, inputs)
 }
 
-/// Returns the name of a built-in exercise in codes: its key, followed by the version unless that is 1.
+/// Returns the name of a built-in exercise in codes: its key, followed by the version unless that
+/// is 1.
 pub(super) fn versioned_name(exercise: &Exercise) -> String {
     match exercise.version {
         1 => exercise.key.to_owned(),
@@ -127,7 +132,8 @@ pub fn student_in(code: &str) -> Option<String> {
     unpack(name_in(code)?, code.trim().splitn(3, '.').nth(2)?)?.student
 }
 
-/// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management systems change it.
+/// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management
+/// systems change it.
 pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
     Some(
         seeds
@@ -163,7 +169,8 @@ pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
     released::find_version(&key, version)
 }
 
-/// Verifies a completion code by replaying its inputs. The documentation of the `exercise` module gives the rules.
+/// Verifies a completion code by replaying its inputs. The documentation of the `exercise` module
+/// gives the rules.
 ///
 /// # Errors
 /// Returns an error if the code does not prove a solution.
@@ -200,7 +207,9 @@ pub(super) fn verify_among(
     Ok(Solved { exercise, inputs, grade, replayed })
 }
 
-/// Returns the grade of the first perturbed run that is solved with `inputs` but not without them. Attempts alternate between using other random draws and also shifting the inputs by 1% to 10% of their time.
+/// Returns the grade of the first perturbed run that is solved with `inputs` but not without them.
+/// Attempts alternate between using other random draws and also shifting the inputs by 1% to 10% of
+/// their time.
 fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) -> Option<Grade> {
     (1..=NEARBY_RUNS_MAX).find_map(|attempt| {
         let seed_offset = attempt.div_ceil(2);
@@ -233,7 +242,8 @@ struct Content {
     inputs: Vec<Step>,
 }
 
-/// Decodes the content part of a code. Returns `None` if it is malformed or the checksum does not match.
+/// Decodes the content part of a code. Returns `None` if it is malformed or the checksum does not
+/// match.
 fn unpack(name: &str, content: &str) -> Option<Content> {
     if content.len() > CODE_LIMIT {
         return None;
@@ -269,7 +279,8 @@ mod tests {
 
     const RELEASED: &str = include_str!("../../../../tests/released/1/codes.txt");
 
-    /// Calls `action` with perturbed seeds, to imitate a version of the program in which every run differs.
+    /// Calls `action` with perturbed seeds, to imitate a version of the program in which every run
+    /// differs.
     fn with_perturbed_seeds<T>(action: impl FnOnce() -> T) -> T {
         SEED_PERTURBATION.set(4_711);
         let result = action();

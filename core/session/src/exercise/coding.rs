@@ -1,6 +1,8 @@
-//! Code exercises, in which a student writes a policy as a script. Each has a role (the kind of policy), a starter script and tests.
+//! Code exercises, in which a student writes a policy as a script. Each has a role (the kind of
+//! policy), a starter script and tests.
 //!
-//! A test bounds a metric, either absolutely or relative to its value under a reference policy. It passes if the bounds hold with every seed.
+//! A test bounds a metric, either absolutely or relative to its value under a reference policy. It
+//! passes if the bounds hold with every seed.
 
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, Judged};
@@ -17,7 +19,8 @@ const AS_IS: &str = "as-is";
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
-        /// The key and YAML source of every built-in code exercise, in the order of the lessons. A key is `write-` followed by the lesson's key.
+        /// The key and YAML source of every built-in code exercise, in the order of the lessons. A
+        /// key is `write-` followed by the lesson's key.
         pub const CODE_EXERCISES: &[(&str, &str)] =
             &[$((concat!("write-", $key), switchyard_base::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
     };
@@ -144,7 +147,8 @@ impl Coding {
             .scripted(self.role, script.clone())
     }
 
-    /// Returns the configuration that runs `script` with `seed`, including the scenario keys added after 0.1.0.
+    /// Returns the configuration that runs `script` with `seed`, including the scenario keys added
+    /// after 0.1.0.
     pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
         self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
     }
@@ -162,7 +166,8 @@ impl Coding {
         notes
     }
 
-    /// Returns the starter script and other trivial scripts, which use no information or only the clock. Each should fail at least one of the exercise's tests.
+    /// Returns the starter script and other trivial scripts, which use no information or only the
+    /// clock. Each should fail at least one of the exercise's tests.
     pub fn trivial_scripts(&self) -> Vec<Script> {
         let (signature, bodies): (_, &[_]) = match self.role {
             Role::Queue => ("key(task, now)", &["0", "-task.turn"]),
@@ -179,7 +184,8 @@ impl Coding {
         [self.start()].into_iter().chain(trivial).collect()
     }
 
-    /// Returns the result of each test for `script`. To grade many scripts, reuse one [`Judge`], which caches the reference runs.
+    /// Returns the result of each test for `script`. To grade many scripts, reuse one [`Judge`],
+    /// which caches the reference runs.
     pub fn judge(&self, script: &Script, seeds: &[u64]) -> Vec<Judged> {
         Judge::new(self, seeds).judge(script)
     }

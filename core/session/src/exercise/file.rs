@@ -1,4 +1,5 @@
-//! The file format of exercises, built-in or written by a teacher: the rules and the texts shown to the student.
+//! The file format of exercises, built-in or written by a teacher: the rules and the texts shown to
+//! the student.
 
 use super::Exercise;
 use serde::{Deserialize, Serialize};
@@ -37,7 +38,8 @@ pub struct ExerciseFile {
     /// The title, which describes the simulated system.
     #[serde(skip_serializing_if = "is_default")]
     pub title: Words,
-    /// The task description, or the question of a prediction (a multiple-choice question about the run).
+    /// The task description, or the question of a prediction (a multiple-choice question about the
+    /// run).
     pub task: Words,
     /// Hints, which are revealed one at a time.
     #[serde(skip_serializing_if = "is_default")]
@@ -65,10 +67,12 @@ pub struct ExerciseFile {
     /// Goals that must be true at the end of the run.
     #[serde(skip_serializing_if = "is_default")]
     pub end: Vec<Goal>,
-    /// The possible answers of a prediction, which has no goals. The correct one is the first to become true after `at`.
+    /// The possible answers of a prediction, which has no goals. The correct one is the first to
+    /// become true after `at`.
     #[serde(skip_serializing_if = "is_default")]
     pub choices: Vec<Goal>,
-    /// The kind of policy that the student writes in a code exercise. Such an exercise has tests instead of inputs and goals.
+    /// The kind of policy that the student writes in a code exercise. Such an exercise has tests
+    /// instead of inputs and goals.
     #[serde(skip_serializing_if = "is_default")]
     pub write: Option<Role>,
     /// The source of the starter script.
@@ -77,7 +81,9 @@ pub struct ExerciseFile {
     /// The number of seeds that a script is run with; 0 means 5.
     #[serde(skip_serializing_if = "is_default")]
     pub seeds: u32,
-    /// Variants of a code exercise's scenario, each a list of `path=value` overrides. Successive seeds cycle through the scenario and its variants, so that a script cannot rely on the values that differ.
+    /// Variants of a code exercise's scenario, each a list of `path=value` overrides. Successive
+    /// seeds cycle through the scenario and its variants, so that a script cannot rely on the
+    /// values that differ.
     #[serde(skip_serializing_if = "is_default")]
     pub variants: Vec<Vec<String>>,
     /// The seeds from which a student's ID selects one. The exercise must be solvable with each.
@@ -101,10 +107,12 @@ pub struct Test {
     /// The metric's upper bound.
     #[serde(skip_serializing_if = "is_default")]
     pub max: Option<f64>,
-    /// A reference policy, or `as-is` for the scenario's own. If set, the bounds are multiplied by the metric's value under that policy with the same seed.
+    /// A reference policy, or `as-is` for the scenario's own. If set, the bounds are multiplied by
+    /// the metric's value under that policy with the same seed.
     #[serde(skip_serializing_if = "is_default")]
     pub reference: Option<Value>,
-    /// Whether the test only guards against a solution that overshoots. A guard earns its point only if a test that is not a guard also passes.
+    /// Whether the test only guards against a solution that overshoots. A guard earns its point
+    /// only if a test that is not a guard also passes.
     #[serde(skip_serializing_if = "is_default")]
     pub guard: bool,
     /// The description shown to the student.
@@ -113,7 +121,8 @@ pub struct Test {
 }
 
 impl Test {
-    /// Returns the test's description for the tag `language`, or the metric's name if there is no description.
+    /// Returns the test's description for the tag `language`, or the metric's name if there is no
+    /// description.
     pub fn description(&self, language: &str) -> &str {
         self.say.translate_or(language, &self.metric)
     }
@@ -137,7 +146,8 @@ impl Words {
         Some(self.translate(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
     }
 
-    /// Returns the text for the tag `language`, falling back to the other language if it is missing.
+    /// Returns the text for the tag `language`, falling back to the other language if it is
+    /// missing.
     pub fn translate(&self, language: &str) -> &str {
         let is_chinese =
             self.english.is_empty() || language.starts_with("zh") && !self.chinese.is_empty();
@@ -185,7 +195,8 @@ impl From<Words> for Value {
     }
 }
 
-/// A predicate about the run, written alone or as `{when: …, say: …}` with a description for the student.
+/// A predicate about the run, written alone or as `{when: …, say: …}` with a description for the
+/// student.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Value")]
 #[non_exhaustive]
@@ -203,7 +214,8 @@ impl Goal {
         Self { when: predicate.to_owned(), say: description.into() }
     }
 
-    /// Returns the goal's description for the tag `language`, or the predicate's text if there is no description.
+    /// Returns the goal's description for the tag `language`, or the predicate's text if there is
+    /// no description.
     pub fn description(&self, language: &str) -> &str {
         self.say.translate_or(language, &self.when)
     }
@@ -236,7 +248,8 @@ impl ExerciseFile {
     /// Reads YAML or JSON.
     ///
     /// # Errors
-    /// Returns an error if `text` cannot be parsed as an exercise file. The message includes the line.
+    /// Returns an error if `text` cannot be parsed as an exercise file. The message includes the
+    /// line.
     pub fn parse(text: &str) -> Result<Self, String> {
         from_text(text).map_err(|error| error.to_string())
     }
@@ -246,7 +259,8 @@ impl ExerciseFile {
         self.reach.iter().chain(&self.never).chain(&self.end)
     }
 
-    /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the file may refer to.
+    /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the
+    /// file may refer to.
     pub(super) fn to_exercise(
         &self,
         key: &'static str,
@@ -259,7 +273,8 @@ impl ExerciseFile {
             .ok_or_else(|| "this scenario needs an Assignment".to_owned())
     }
 
-    /// Builds the exercise's rules like `to_exercise`, and also returns the scenario keys added after 0.1.0.
+    /// Builds the exercise's rules like `to_exercise`, and also returns the scenario keys added
+    /// after 0.1.0.
     pub(super) fn to_rules(
         &self,
         key: &'static str,

@@ -1,7 +1,9 @@
-//! The grader for code exercises. Runs a script with each seed and compares the metrics with the tests' bounds.
+//! The grader for code exercises. Runs a script with each seed and compares the metrics with the
+//! tests' bounds.
 //!
-//! A script fails every test when it stops a run, takes too many steps, or leaves tasks undone. The last rule is needed because
-//! times are measured over completed tasks: a script that ran only the first task would have no waiting time at all.
+//! A script fails every test when it stops a run, takes too many steps, or leaves tasks undone. The
+//! last rule is needed because times are measured over completed tasks: a script that ran only the
+//! first task would have no waiting time at all.
 
 use super::Coding;
 use super::turn_waits::{self, TurnWaits};
@@ -13,7 +15,8 @@ use switchyard_world::world::World;
 
 /// The maximum number of steps in one run. The operations of a script count as steps.
 const STEPS_MAX: u64 = 1_000_000;
-/// The minimum number of tasks that a script must complete, in percent of those that the scenario's own policy completes.
+/// The minimum number of tasks that a script must complete, in percent of those that the scenario's
+/// own policy completes.
 const COMPLETED_PERCENT_MIN: f64 = 90.0;
 
 /// The result of one test, with the seed that came closest to a bound or went furthest beyond it.
@@ -35,7 +38,8 @@ pub struct Judged {
 }
 
 impl Judged {
-    /// Converts the value and its bounds to an expectation about `metric`, which displays them with a label and unit.
+    /// Converts the value and its bounds to an expectation about `metric`, which displays them with
+    /// a label and unit.
     pub fn claim(&self, metric: &str) -> Claim {
         Claim {
             name: metric.to_owned(),
@@ -44,7 +48,8 @@ impl Judged {
         }
     }
 
-    /// Returns the distance from the value to the nearer bound, which is negative if the value is out of bounds.
+    /// Returns the distance from the value to the nearer bound, which is negative if the value is
+    /// out of bounds.
     fn slack(&self) -> f64 {
         let Some(value) = self.value else { return f64::NEG_INFINITY };
         self.min
@@ -90,7 +95,8 @@ struct Measurement {
 }
 
 impl Judge {
-    /// Creates a judge by running the reference policies with `seeds`, or with the exercise's seeds if `seeds` is empty.
+    /// Creates a judge by running the reference policies with `seeds`, or with the exercise's seeds
+    /// if `seeds` is empty.
     pub fn new(coding: &Coding, seeds: &[u64]) -> Self {
         let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
         Self {
@@ -99,7 +105,8 @@ impl Judge {
         }
     }
 
-    /// Returns the index of the first test whose reference policy yields no value with some seed. No script can pass that test.
+    /// Returns the index of the first test whose reference policy yields no value with some seed.
+    /// No script can pass that test.
     pub fn unbounded(&self) -> Option<usize> {
         self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
     }
@@ -114,7 +121,8 @@ impl Judge {
         }
     }
 
-    /// Continues grading for at most `steps` steps. Returns the results after the last seed or the first invalid run, and `None` until then.
+    /// Continues grading for at most `steps` steps. Returns the results after the last seed or the
+    /// first invalid run, and `None` until then.
     pub fn advance(&self, judging: &mut Judging, steps: u64) -> Option<Vec<Judged>> {
         let Some(trial) = self.trials.get(judging.trial) else {
             return Some(judging.worst.clone());
@@ -198,7 +206,8 @@ impl Trial {
         }
     }
 
-    /// Runs the script for at most `steps` steps. Returns the metric of each test once the run has ended.
+    /// Runs the script for at most `steps` steps. Returns the metric of each test once the run has
+    /// ended.
     fn advance(
         &self,
         coding: &Coding,
@@ -235,7 +244,8 @@ impl Trial {
     }
 }
 
-/// Advances `run` by at most `steps` steps and returns its results, or `None` if it has not ended yet.
+/// Advances `run` by at most `steps` steps and returns its results, or `None` if it has not ended
+/// yet.
 fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurement>, Fault> {
     let Run { world, turn_waits } = run;
     let steps = steps.min(STEPS_MAX - world.steps());
@@ -258,7 +268,8 @@ fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurem
         return Ok(None);
     }
     let view = world.view();
-    // In a scenario with clients, each task is one attempt at a request, so count answered requests instead.
+    // In a scenario with clients, each task is one attempt at a request, so count answered requests
+    // instead.
     let done =
         expect::metric_value(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
     let value = |metric: &str| match metric {

@@ -1,6 +1,10 @@
-//! Puzzles: exercises in which a student configures a laboratory experiment with a few choices, and a checker grades the result.
+//! Puzzles: exercises in which a student configures a laboratory experiment with a few choices, and
+//! a checker grades the result.
 //!
-//! A puzzle has so few combinations that its solutions are listed here, so completion codes are verified without the checkers. The website's build grades every combination and fails if this list differs. The content of a code is the base64url encoding of the choices (one byte each) and the four-byte checksum that every code has.
+//! A puzzle has so few combinations that its solutions are listed here, so completion codes are
+//! verified without the checkers. The website's build grades every combination and fails if this
+//! list differs. The content of a code is the base64url encoding of the choices (one byte each) and
+//! the four-byte checksum that every code has.
 
 use super::code::{FORMAT, checksum};
 use super::{Grade, Refused};
@@ -8,7 +12,9 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use switchyard_base::hint::short;
 
-/// The key of each puzzle and its solutions in ascending order. A solution holds the index of the selected option for each choice. Invariant: a released solution is never removed, since issued codes contain it.
+/// The key of each puzzle and its solutions in ascending order. A solution holds the index of the
+/// selected option for each choice. Invariant: a released solution is never removed, since issued
+/// codes contain it.
 const SOLUTIONS: &[(&str, &[&[u8]])] = &[
     ("clocks", &[&[1, 2, 1]]),
     ("quorums", &[&[1, 2]]),
@@ -42,7 +48,8 @@ fn encode_code(key: &str, choices: &[u8]) -> String {
 /// Verifies a completion code and returns the key of the puzzle that it solves.
 ///
 /// # Errors
-/// Returns an error if the code does not prove a solution. A code for an exercise that is not a puzzle gives [`Refused::Unknown`].
+/// Returns an error if the code does not prove a solution. A code for an exercise that is not a
+/// puzzle gives [`Refused::Unknown`].
 pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let mut parts = text.trim().splitn(3, '.');
     let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next())

@@ -1,11 +1,16 @@
-//! The released versions of the exercises. A completion code is checked against the version that it was issued for.
+//! The released versions of the exercises. A completion code is checked against the version that it
+//! was issued for.
 //!
-//! If an exercise or its built-in scenario is improved, its file in `static/learn/exercises/` gets the next `version`, and new codes name that version. The files of each released version stay in the `released/` subfolder. They change for only one reason: if a correction to a metric would make submitted solutions miss a bound, the bound is adjusted to match.
+//! If an exercise or its built-in scenario is improved, its file in `static/learn/exercises/` gets
+//! the next `version`, and new codes name that version. The files of each released version stay in
+//! the `released/` subfolder. They change for only one reason: if a correction to a metric would
+//! make submitted solutions miss a bound, the bound is adjusted to match.
 
 use super::{EXERCISES, Exercise, ExerciseFile};
 use crate::builtin;
 
-/// A released exercise: its key, version and YAML source, and the key and source of the built-in scenario that it uses, if any.
+/// A released exercise: its key, version and YAML source, and the key and source of the built-in
+/// scenario that it uses, if any.
 type Released = (&'static str, u32, &'static str, &'static [(&'static str, &'static str)]);
 
 macro_rules! released {
@@ -64,7 +69,8 @@ pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
     EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS))
 }
 
-/// Returns `version` of the exercise `key`, with its student seeds. Also finds a current version that is not yet released.
+/// Returns `version` of the exercise `key`, with its student seeds. Also finds a current version
+/// that is not yet released.
 pub(super) fn find_version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
     if let Some((key, _, text, scenarios)) = RELEASED
         .iter()
@@ -87,7 +93,8 @@ mod tests {
     use crate::exercise::exercise;
     use switchyard_scenario::Scenario;
 
-    /// Formats everything that determines whether inputs solve `exercise`, which excludes the scenario's title and summary.
+    /// Formats everything that determines whether inputs solve `exercise`, which excludes the
+    /// scenario's title and summary.
     fn describe(exercise: &Exercise) -> String {
         let Exercise { may, inputs_max, reach, never, end, .. } = exercise;
         let scenario =

@@ -1,6 +1,8 @@
 //! The longest wait for a turn, a metric that only the tests of a code exercise have.
 //!
-//! Response time covers only a task's first turn on the processor, and waiting time is a sum. Neither distinguishes round robin from a policy that starts each task briefly and then leaves it waiting.
+//! Response time covers only a task's first turn on the processor, and waiting time is a sum.
+//! Neither distinguishes round robin from a policy that starts each task briefly and then leaves it
+//! waiting.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
@@ -18,7 +20,8 @@ pub(super) struct TurnWaits {
 }
 
 impl TurnWaits {
-    /// Returns the longest wait for any turn in seconds. `max_response` is the longest wait for a first turn.
+    /// Returns the longest wait for any turn in seconds. `max_response` is the longest wait for a
+    /// first turn.
     pub fn longest(&self, max_response: f64) -> f64 {
         self.longest_gap.as_secs_f64().max(max_response)
     }

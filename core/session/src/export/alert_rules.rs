@@ -1,6 +1,10 @@
 //! The alarms of a scenario as a file of Prometheus alerting rules.
 //!
-//! The rules read the gauges `switchyard_tasks_waiting` and `switchyard_workers_down`, and the counters `switchyard_requests_started_total`, `switchyard_requests_total{outcome="answered"|"failed"}`, `switchyard_attempts_total` and `switchyard_request_duration_seconds_sum`. The actions in an alarm's `then` field have no counterpart in Prometheus.
+//! The rules read the gauges `switchyard_tasks_waiting` and `switchyard_workers_down`, and the
+//! counters `switchyard_requests_started_total`,
+//! `switchyard_requests_total{outcome="answered"|"failed"}`, `switchyard_attempts_total` and
+//! `switchyard_request_duration_seconds_sum`. The actions in an alarm's `then` field have no
+//! counterpart in Prometheus.
 
 use serde_json::Value;
 use switchyard_base::clock::Duration;
@@ -18,7 +22,8 @@ const HEADER: &str = "\
 # An alert keeps to the time of its simulated alarm only as closely as the scrape interval allows.
 ";
 
-/// Returns the rules file. Each alarm gets its own group, because each has its own evaluation interval.
+/// Returns the rules file. Each alarm gets its own group, because each has its own evaluation
+/// interval.
 pub fn text(alarms: &[AlarmRule]) -> String {
     let group = |(number, alarm): (usize, &AlarmRule)| {
         let [name, expr] = [alarm.name.clone(), expression(alarm)].map(Value::String);
@@ -69,7 +74,9 @@ fn expression(alarm: &AlarmRule) -> String {
     format!("{value} {comparison}")
 }
 
-/// Returns the PromQL expression for the rate of `series` over `window`. Short windows fall back to `irate`, because `rate` has no value with fewer than 2 samples, as in a burn rate's 5 s window at any common scrape interval.
+/// Returns the PromQL expression for the rate of `series` over `window`. Short windows fall back to
+/// `irate`, because `rate` has no value with fewer than 2 samples, as in a burn rate's 5 s window
+/// at any common scrape interval.
 fn rate_over(series: &str, window: Duration) -> String {
     let rate = format!("rate(switchyard_{series}[{}])", format_duration(window));
     if window < LOOKBACK {
@@ -79,7 +86,8 @@ fn rate_over(series: &str, window: Duration) -> String {
     }
 }
 
-/// Formats a duration for Prometheus, which accepts only whole numbers of a unit no smaller than a millisecond.
+/// Formats a duration for Prometheus, which accepts only whole numbers of a unit no smaller than a
+/// millisecond.
 fn format_duration(length: Duration) -> String {
     let millis = length.0.div_ceil(1_000);
     let fits = |unit: &(u64, &str)| millis >= unit.0 && millis.is_multiple_of(unit.0);

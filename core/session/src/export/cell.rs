@@ -1,13 +1,16 @@
 //! Escaping of text for CSV cells.
 //!
-//! A spreadsheet evaluates a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return, in quotes or not, and
-//! names come from other people's files and links (CSV injection). An apostrophe in front makes it text.
+//! A spreadsheet evaluates a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return,
+//! in quotes or not, and names come from other people's files and links (CSV injection). An
+//! apostrophe in front makes it text.
 
 use std::borrow::Cow;
 
-/// Escapes `text` for a CSV cell by prefixing an apostrophe if a spreadsheet would treat it as a formula. Negative numbers are unchanged.
+/// Escapes `text` for a CSV cell by prefixing an apostrophe if a spreadsheet would treat it as a
+/// formula. Negative numbers are unchanged.
 ///
-/// A formula that already has leading apostrophes gets one more, so removing one always restores the original.
+/// A formula that already has leading apostrophes gets one more, so removing one always restores
+/// the original.
 ///
 /// ```
 /// # mod switchyard { pub use switchyard_session::export; }

@@ -1,4 +1,5 @@
-//! The section of the text summary on the control plane: its metrics, an injected protocol mistake, any safety violation, and the measurements of the probe (a client that sends test writes).
+//! The section of the text summary on the control plane: its metrics, an injected protocol mistake,
+//! any safety violation, and the measurements of the probe (a client that sends test writes).
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
@@ -152,7 +153,8 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
     }
 }
 
-/// Returns whether the script or the random faults can make a clock drift more than the protocol's lease allows.
+/// Returns whether the script or the random faults can make a clock drift more than the protocol's
+/// lease allows.
 pub fn drifts_too_far(scenario: &Scenario) -> bool {
     let Some(allowed_ppm) =
         scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm())

@@ -1,6 +1,7 @@
 //! The database of runs and sweeps: its schema, and the conversion of a run to rows.
 //!
-//! The database is an SQLite file, which this module does not write. The command-line program passes the rows to SQLite during the run, and the web page encodes them as SQLite pages itself.
+//! The database is an SQLite file, which this module does not write. The command-line program
+//! passes the rows to SQLite during the run, and the web page encodes them as SQLite pages itself.
 
 mod batch;
 mod design;
@@ -14,7 +15,9 @@ pub use recorder::{End, Origin, Reached, Recorder};
 
 /// "SwYd", SQLite's `application_id`.
 pub const APPLICATION: i32 = 0x5377_5964;
-/// The SQL that migrates each version of the format to the next. The version, SQLite's `user_version`, is the number of migrations applied.
+/// The SQL that migrates each version of the format to the next. The version, SQLite's
+/// `user_version`, is the number of migrations applied.
 pub const MIGRATIONS: [&str; 1] = [include_str!("database/1.sql")];
-/// The SQL for the tables that record unfinished work in sweeps. These tables are not a migration, so older programs can still read the file.
+/// The SQL for the tables that record unfinished work in sweeps. These tables are not a migration,
+/// so older programs can still read the file.
 pub const WORK_TABLES: &str = include_str!("database/work.sql");

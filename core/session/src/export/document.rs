@@ -1,4 +1,5 @@
-//! A report with its provenance: the JSON that `switchyard run --format json` prints and a database stores.
+//! A report with its provenance: the JSON that `switchyard run --format json` prints and a database
+//! stores.
 
 use super::Report;
 use serde::Serialize;
@@ -6,7 +7,8 @@ use switchyard_scenario::{Note, Policies, Scenario};
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlTally, View};
 
-/// The JSON document of a run: the fields of its report, followed by notes, provenance and other details.
+/// The JSON document of a run: the fields of its report, followed by notes, provenance and other
+/// details.
 #[derive(Serialize)]
 pub struct Document<'a> {
     #[serde(flatten)]
@@ -37,7 +39,8 @@ pub struct MadeBy<'a> {
 }
 
 impl<'a> MadeBy<'a> {
-    /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which has no policies.
+    /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which has no
+    /// policies.
     pub fn new(
         source: &'a str,
         overrides: Vec<(&'a str, &'a str)>,
@@ -66,7 +69,8 @@ impl<'a> MadeBy<'a> {
 }
 
 impl<'a> Document<'a> {
-    /// Creates the document for `report`. `is_early` means that the run was stopped before its end, so its expectations do not apply.
+    /// Creates the document for `report`. `is_early` means that the run was stopped before its end,
+    /// so its expectations do not apply.
     pub fn new(
         report: &'a Report<'a>,
         view: &'a View,

@@ -1,4 +1,5 @@
-//! Writes each kube-scheduler placement as a text "funnel": how many nodes passed each filter and why the others failed, how each plugin scored the remaining nodes, and which node was chosen.
+//! Writes each kube-scheduler placement as a text "funnel": how many nodes passed each filter and
+//! why the others failed, how each plugin scored the remaining nodes, and which node was chosen.
 //!
 //! The `World` discards old decisions, so they must be written periodically during the run.
 
@@ -49,7 +50,8 @@ fn decision_target(kind: &EventKind) -> Option<DecisionTarget> {
 }
 
 impl Funnels {
-    /// Writes the decisions collected since the last call. Decisions by other policies have no funnel and are skipped.
+    /// Writes the decisions collected since the last call. Decisions by other policies have no
+    /// funnel and are skipped.
     ///
     /// # Errors
     /// Returns an error if writing to `out` fails.
@@ -78,7 +80,8 @@ impl Funnels {
         self.write_pending(world, out)
     }
 
-    /// Writes a closing note if there were no funnels, or if some were discarded before they could be written.
+    /// Writes a closing note if there were no funnels, or if some were discarded before they could
+    /// be written.
     ///
     /// # Errors
     /// Returns an error if writing to `out` fails.
@@ -148,7 +151,8 @@ fn write_stage(out: &mut impl Write, name: &str, remaining: u32, note: &str) -> 
     writeln!(out, "{}", format!("  {name:<20}{remaining:>6}  {note}").trim_end())
 }
 
-/// Writes a row for each scored node, the chosen one first and the rest by descending total, with a column for each plugin.
+/// Writes a row for each scored node, the chosen one first and the rest by descending total, with a
+/// column for each plugin.
 fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
     let scored = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
         Outcome::Scored { plugins, total } => Some((candidate.node, plugins, *total)),

@@ -1,4 +1,5 @@
-//! Gantt chart data as CSV: a row for each interval in which a task ran on a node. Times in seconds.
+//! Gantt chart data as CSV: a row for each interval in which a task ran on a node. Times in
+//! seconds.
 
 use super::{io_error, seconds_cell, text_cell};
 use std::collections::BTreeMap;
@@ -31,14 +32,16 @@ struct Bar {
 }
 
 impl Bars {
-    /// Stores the names of the tasks that arrived since the last call, because `world` discards tasks that finished long ago.
+    /// Stores the names of the tasks that arrived since the last call, because `world` discards
+    /// tasks that finished long ago.
     pub fn learn_names(&mut self, world: &World) {
         for task in self.names.len()..self.classes.len() {
             self.names.push(world.task_name(TaskId(task as u32)));
         }
     }
 
-    /// Writes the bars in order of their start. The `end` cell is empty for a task that is still running.
+    /// Writes the bars in order of their start. The `end` cell is empty for a task that is still
+    /// running.
     ///
     /// # Errors
     /// Returns an error if writing to `out` fails.

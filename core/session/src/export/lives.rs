@@ -1,4 +1,5 @@
-//! Task lifecycles, from arrival to end, built from the events. Only those not yet consumed are in memory.
+//! Task lifecycles, from arrival to end, built from the events. Only those not yet consumed are in
+//! memory.
 
 use super::busy_time::BusyTime;
 use std::collections::BTreeMap;
@@ -39,7 +40,8 @@ pub struct Life {
     pub last: Option<Attempt>,
     /// The attempts before `last`, oldest first.
     pub earlier: Vec<Attempt>,
-    /// The node and number of each running attempt. A task can run on two nodes if one of them was declared dead.
+    /// The node and number of each running attempt. A task can run on two nodes if one of them was
+    /// declared dead.
     running: Vec<(NodeId, u32)>,
     busy: BusyTime,
 }
@@ -119,7 +121,8 @@ impl Lives {
         }
     }
 
-    /// Removes and returns the lifecycles that ended since the last call. Call this often, because `world` discards the names of tasks that finished long ago.
+    /// Removes and returns the lifecycles that ended since the last call. Call this often, because
+    /// `world` discards the names of tasks that finished long ago.
     pub fn take_ended(&mut self, world: &World) -> impl Iterator<Item = Life> {
         for (task, lifecycle) in self.open.range_mut(self.named_below..) {
             lifecycle.name = world.task_name(*task);

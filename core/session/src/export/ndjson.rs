@@ -1,6 +1,7 @@
 //! The trace as NDJSON: one event per line, each with the candidates of its decision.
 //!
-//! Each time value appears twice: as `"at":"12.5ms"`, the notation of scenarios, and as `"at_us":12500`.
+//! Each time value appears twice: as `"at":"12.5ms"`, the notation of scenarios, and as
+//! `"at_us":12500`.
 
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -22,7 +23,8 @@ pub struct Line<'a> {
     /// The event.
     #[serde(flatten)]
     pub event: &'a Event,
-    /// The compared candidates, the chosen one first; at most [`switchyard_trace::trace::CANDIDATES`] of them.
+    /// The compared candidates, the chosen one first; at most
+    /// [`switchyard_trace::trace::CANDIDATES`] of them.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub candidates: &'a [Candidate],
 }

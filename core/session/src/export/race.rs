@@ -1,4 +1,5 @@
-//! Formats the results of a race as text, CSV or JSON. A race runs the same workload under several settings, each called a lane.
+//! Formats the results of a race as text, CSV or JSON. A race runs the same workload under several
+//! settings, each called a lane.
 
 use super::summary::format_seconds;
 use super::{io_error, text_cell};
@@ -24,7 +25,8 @@ const RESERVED_LABEL: &str = "CPU requested";
 /// The footnote that explains `RESERVED_LABEL`.
 const RESERVED_NOTE: &str = "the utilisation includes the CPU requests of containers, used or not";
 
-/// Returns the results as a text table with a column for each lane. `*` marks the best value, and `!` marks a metric that a lane cannot win because it leaves work undone.
+/// Returns the results as a text table with a column for each lane. `*` marks the best value, and
+/// `!` marks a metric that a lane cannot win because it leaves work undone.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
     text_with_percentiles(scenario, table, &[])
 }
@@ -145,7 +147,8 @@ fn write_text(
     Ok(())
 }
 
-/// Writes the percentiles of one metric, and the numbers of seeds behind them if some seeds have no value.
+/// Writes the percentiles of one metric, and the numbers of seeds behind them if some seeds have no
+/// value.
 fn write_percentiles(
     out: &mut String,
     lanes: &[Option<Percentiles>],
@@ -175,7 +178,8 @@ fn write_percentiles(
     Ok(())
 }
 
-/// Returns the marker for a value: `*` for the best, or `!` for one that cannot win because its lane leaves work undone.
+/// Returns the marker for a value: `*` for the best, or `!` for one that cannot win because its
+/// lane leaves work undone.
 pub(super) fn mark(is_best: bool, is_disqualified: bool) -> char {
     match (is_best, is_disqualified) {
         (true, _) => '*',
@@ -202,7 +206,8 @@ fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std
     Ok(())
 }
 
-/// Writes the lanes in order of ascending cost, and marks those on the Pareto frontier of cost and p99 latency.
+/// Writes the lanes in order of ascending cost, and marks those on the Pareto frontier of cost and
+/// p99 latency.
 fn write_cost_against_p99(
     out: &mut String,
     table: &Table,
@@ -240,7 +245,8 @@ pub(super) fn describe_seeds(first: u64, count: u32) -> String {
     }
 }
 
-/// Returns the column headings: the lanes' names, or letters if a name is too long. The letters' legend is written to `out`.
+/// Returns the column headings: the lanes' names, or letters if a name is too long. The letters'
+/// legend is written to `out`.
 pub(super) fn column_headings(
     out: &mut String,
     names: &[&str],
@@ -257,14 +263,16 @@ pub(super) fn column_headings(
     Ok(labels)
 }
 
-/// Returns the metrics to report, with their indices. An optional metric is included only if some lane has it.
+/// Returns the metrics to report, with their indices. An optional metric is included only if some
+/// lane has it.
 fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
     FIGURES[..WORK_START].iter().enumerate().filter(|(index, metric)| {
         !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some())
     })
 }
 
-/// Returns whether to show the metric at `index`. Missed deadlines, rejections and failovers are hidden if no lane has any.
+/// Returns whether to show the metric at `index`. Missed deadlines, rejections and failovers are
+/// hidden if no lane has any.
 fn is_row_shown(table: &Table, index: usize) -> bool {
     let is_nonzero = |lane: &Row| lane.figures[index].is_some_and(|estimate| estimate.mean != 0.0);
     !["missed", "rejected", "failovers"].contains(&FIGURES[index].key)
@@ -344,7 +352,9 @@ fn columns(table: &Table) -> Vec<String> {
         .collect()
 }
 
-/// Writes the table as CSV, with a row for each lane. Columns that end in `_low` and `_high` hold the bounds of the confidence interval. If a lane leaves too much work undone, a final column `undone` holds that fraction of its work, from 0 to 1.
+/// Writes the table as CSV, with a row for each lane. Columns that end in `_low` and `_high` hold
+/// the bounds of the confidence interval. If a lane leaves too much work undone, a final column
+/// `undone` holds that fraction of its work, from 0 to 1.
 ///
 /// # Errors
 /// Returns an error if writing to `out` fails.
@@ -352,7 +362,8 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     csv_with_percentiles(table, &[], out)
 }
 
-/// Writes [`csv()`] with further columns that end in `_median`, `_p99` and `_max`, unless `percentiles` is empty.
+/// Writes [`csv()`] with further columns that end in `_median`, `_p99` and `_max`, unless
+/// `percentiles` is empty.
 #[doc(hidden)]
 pub fn csv_with_percentiles(
     table: &Table,
@@ -414,7 +425,9 @@ pub(super) fn interval_cells(estimate: Option<Estimate>) -> [String; 3] {
     ]
 }
 
-/// Returns the table as JSON. If there are autoscalers, `frontier` names the lanes that no other beats in both cost and p99. A lane that leaves too much work undone has its work counts in `shortfall`. `utilisation_is_reserved` is present if containers reserve CPU.
+/// Returns the table as JSON. If there are autoscalers, `frontier` names the lanes that no other
+/// beats in both cost and p99. A lane that leaves too much work undone has its work counts in
+/// `shortfall`. `utilisation_is_reserved` is present if containers reserve CPU.
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
     let mut document = json!({
         "title": scenario.title,

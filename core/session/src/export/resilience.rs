@@ -1,4 +1,5 @@
-//! The section of the text summary on clients, failure detection, self-healing, alerts and availability.
+//! The section of the text summary on clients, failure detection, self-healing, alerts and
+//! availability.
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};

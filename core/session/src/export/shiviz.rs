@@ -1,6 +1,12 @@
-//! The trace as a log for ShiViz. Each event takes two lines: its description, then its host and vector clock.
+//! The trace as a log for ShiViz. Each event takes two lines: its description, then its host and
+//! vector clock.
 //!
-//! ShiViz reads the first line of an uploaded file as its regular expression, and the second, which is empty here, as the delimiter between executions (<https://bestchai.bitbucket.io/shiviz/>). A host's own component of its clock counts its events from 1. An event's clock is merged with the clock of its cause and, for a delivery, of the send event (Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of distributed systems", 1989).
+//! ShiViz reads the first line of an uploaded file as its regular expression, and the second, which
+//! is empty here, as the delimiter between executions (<https://bestchai.bitbucket.io/shiviz/>). A
+//! host's own component of its clock counts its events from 1. An event's clock is merged with the
+//! clock of its cause and, for a delivery, of the send event (Fidge, "Timestamps in message-passing
+//! systems that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of
+//! distributed systems", 1989).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -8,13 +14,17 @@ use switchyard_base::ids::Seq;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink, Site};
 use switchyard_world::world::World;
 
-/// The maximum total number of vector clock components, which take 32 MB. Later events are dropped; ShiViz can draw far fewer anyway.
+/// The maximum total number of vector clock components, which take 32 MB. Later events are dropped;
+/// ShiViz can draw far fewer anyway.
 const COMPONENTS_MAX: usize = 8_000_000;
 
-/// The regular expression with which ShiViz parses the log. Its default expression allows an empty event, so it would match one at the end of each clock and mistake the next line, `2ms {"event":…}`, for a host and clock.
+/// The regular expression with which ShiViz parses the log. Its default expression allows an empty
+/// event, so it would match one at the end of each clock and mistake the next line,
+/// `2ms {"event":…}`, for a host and clock.
 const EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
-/// Property names that every JavaScript object inherits. ShiViz uses host names as object keys, so they must avoid these.
+/// Property names that every JavaScript object inherits. ShiViz uses host names as object keys, so
+/// they must avoid these.
 const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf propertyIsEnumerable toLocaleString toString valueOf \
     __proto__ __defineGetter__ __defineSetter__ __lookupGetter__ __lookupSetter__";
 
@@ -149,7 +159,8 @@ mod tests {
 
     type Clock = BTreeMap<String, u32>;
 
-    /// Parses a log into `(event, host, clock)` triples. The command-line tests apply the actual regular expression, in JavaScript.
+    /// Parses a log into `(event, host, clock)` triples. The command-line tests apply the actual
+    /// regular expression, in JavaScript.
     fn read(text: &str) -> Vec<(String, String, Clock)> {
         let lines: Vec<&str> = text.lines().skip(2).collect();
         let entry = |pair: &[&str]| {

@@ -24,7 +24,8 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     with_progress(scenario, view, report, &Progress::default())
 }
 
-/// Returns the text summary of a run. Every line is shorter than 100 characters, except for the scenario's title and summary and the sentence on unfinished work.
+/// Returns the text summary of a run. Every line is shorter than 100 characters, except for the
+/// scenario's title and summary and the sentence on unfinished work.
 pub fn with_progress(
     scenario: &Scenario,
     view: &View,

@@ -1,4 +1,5 @@
-//! Formats the curves of a load sweep as text, CSV or JSON. A sweep compares several settings, called lanes, at rising offered load (rho).
+//! Formats the curves of a load sweep as text, CSV or JSON. A sweep compares several settings,
+//! called lanes, at rising offered load (rho).
 
 use super::race::{
     column_headings, describe_seeds, estimate_json, format_cell, interval_cells, mark,
@@ -18,7 +19,8 @@ const COLUMN_WIDTH: usize = 13;
 /// The width of a lane's column with confidence intervals.
 const INTERVAL_COLUMN_WIDTH: usize = 19;
 
-/// Returns the curves as text: a table for each measure, with a row for each load and `*` beside the best lane, followed by the loads at which the winner changes.
+/// Returns the curves as text: a table for each measure, with a row for each load and `*` beside
+/// the best lane, followed by the loads at which the winner changes.
 pub fn text(scenario: &Scenario, curves: &Curves) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
@@ -128,7 +130,9 @@ fn describe_crossing(crossing: &Crossing, seeds: u32, headings: &[String]) -> St
     }
 }
 
-/// Writes the curves as CSV, with a row for each load and lane. Columns that end in `_low` and `_high` hold the bounds of confidence intervals. If a lane leaves too much work undone, a final column `undone` holds that fraction of its work, from 0 to 1.
+/// Writes the curves as CSV, with a row for each load and lane. Columns that end in `_low` and
+/// `_high` hold the bounds of confidence intervals. If a lane leaves too much work undone, a final
+/// column `undone` holds that fraction of its work, from 0 to 1.
 ///
 /// # Errors
 /// Returns an error if writing to `out` fails.
@@ -169,7 +173,9 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
     csv.flush()
 }
 
-/// Returns the curves as JSON. `winners` holds the lane with the lowest mean at each load, and `clear_winners` has `null` where its lead is not significant. A lane that leaves too much work undone at a load cannot win there, and has its work counts in `shortfall`.
+/// Returns the curves as JSON. `winners` holds the lane with the lowest mean at each load, and
+/// `clear_winners` has `null` where its lead is not significant. A lane that leaves too much work
+/// undone at a load cannot win there, and has its work counts in `shortfall`.
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
     let lane = |(lane, shortfall): (&Cell, Option<Work>)| {
         let estimate_for = |measure| estimate_json(lane.estimate(measure));

@@ -56,7 +56,8 @@ struct Row {
 }
 
 impl Table {
-    /// Stores the names of the tasks that arrived since the last call, because `world` discards tasks that finished long ago.
+    /// Stores the names of the tasks that arrived since the last call, because `world` discards
+    /// tasks that finished long ago.
     pub fn learn_names(&mut self, world: &World) {
         for (index, row) in
             self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none())
@@ -212,7 +213,8 @@ impl Row {
     }
 }
 
-/// A reusable CSV row that is filled without allocating a string per cell. The writer handles a whole record faster than separate fields.
+/// A reusable CSV row that is filled without allocating a string per cell. The writer handles a
+/// whole record faster than separate fields.
 #[derive(Default)]
 struct Cells {
     record: csv::ByteRecord,

@@ -1,6 +1,8 @@
-//! Finds the first divergence of two lanes (runs of the same tasks under different settings): the first time at which their workers do not start and stop the same tasks.
+//! Finds the first divergence of two lanes (runs of the same tasks under different settings): the
+//! first time at which their workers do not start and stop the same tasks.
 //!
-//! The events of one instant are compared together, since their order is irrelevant. Events after the divergence are ignored, because the histories are no longer comparable.
+//! The events of one instant are compared together, since their order is irrelevant. Events after
+//! the divergence are ignored, because the histories are no longer comparable.
 
 use serde::Serialize;
 use std::collections::VecDeque;
@@ -36,7 +38,8 @@ pub struct Difference {
     pub at: Time,
     /// An action that occurs at that time in lane 0 but not in lane 1.
     pub here: Option<Move>,
-    /// An action that occurs at that time in lane 1 but not in lane 0. At least one of `here` and `there` is `Some`.
+    /// An action that occurs at that time in lane 1 but not in lane 0. At least one of `here` and
+    /// `there` is `Some`.
     pub there: Option<Move>,
 }
 
@@ -62,7 +65,8 @@ impl Divergence {
         }
     }
 
-    /// Compares the actions before `end`. All events of both lanes before `end` must have been recorded.
+    /// Compares the actions before `end`. All events of both lanes before `end` must have been
+    /// recorded.
     pub fn settle(&mut self, end: Time) {
         while self.found.is_none() {
             let [left, right] = &self.pending;

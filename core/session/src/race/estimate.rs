@@ -7,12 +7,14 @@ use serde::{Deserialize, Serialize};
 pub struct Estimate {
     /// The mean over the runs.
     pub mean: f64,
-    /// The bounds of the confidence interval, or `None` for a single run, whose variance is unknown.
+    /// The bounds of the confidence interval, or `None` for a single run, whose variance is
+    /// unknown.
     pub interval: Option<[f64; 2]>,
 }
 
 impl Estimate {
-    /// Estimates the mean from one value per run. Returns `None` if `values` is empty. An infinite value gives an infinite mean without an interval.
+    /// Estimates the mean from one value per run. Returns `None` if `values` is empty. An infinite
+    /// value gives an infinite mean without an interval.
     pub fn from_values(values: &[f64]) -> Option<Self> {
         let count = values.len() as f64;
         let mean = values.iter().sum::<f64>() / count;
@@ -33,7 +35,8 @@ impl Estimate {
         Self::from_values(values)
     }
 
-    /// Returns whether the mean differs significantly from 0, that is, the interval excludes 0. Identical values in every run give an interval of zero width.
+    /// Returns whether the mean differs significantly from 0, that is, the interval excludes 0.
+    /// Identical values in every run give an interval of zero width.
     pub fn is_significant(&self) -> bool {
         self.interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0)
     }
@@ -49,7 +52,8 @@ fn quantile(degrees_of_freedom: usize) -> f64 {
     if let Some(value) = QUANTILES.get(degrees_of_freedom - 1) {
         return *value;
     }
-    // The Cornish-Fisher expansion around the normal quantile `z` (Abramowitz and Stegun 26.7.5), accurate to four decimals in this range.
+    // The Cornish-Fisher expansion around the normal quantile `z` (Abramowitz and Stegun 26.7.5),
+    // accurate to four decimals in this range.
     let (z, v) = (1.959_963_985, degrees_of_freedom as f64);
     let (z3, z5) = (z * z * z, z * z * z * z * z);
     z + (z3 + z) / (4.0 * v) + (5.0 * z5 + 16.0 * z3 + 3.0 * z) / (96.0 * v * v)

@@ -1,8 +1,14 @@
-//! Searches for the smallest replica count, or other integer parameter, with which a scenario meets its expectations.
+//! Searches for the smallest replica count, or other integer parameter, with which a scenario meets
+//! its expectations.
 //!
-//! The search is a parameter sweep that runs only the trials it needs. A value passes if the expectations hold with every seed, as in `switchyard sweep`. Bisection with the first seed finds the boundary, assuming that larger values are never worse. The values around the boundary then run with all seeds. A smaller value that passes with some seeds cannot be distinguished from the answer.
+//! The search is a parameter sweep that runs only the trials it needs. A value passes if the
+//! expectations hold with every seed, as in `switchyard sweep`. Bisection with the first seed finds
+//! the boundary, assuming that larger values are never worse. The values around the boundary then
+//! run with all seeds. A smaller value that passes with some seeds cannot be distinguished from the
+//! answer.
 //!
-//! Trials may run in parallel. The search lists those that it expects to need and consumes their results in a fixed order, so its findings do not depend on how many run at once.
+//! Trials may run in parallel. The search lists those that it expects to need and consumes their
+//! results in a fixed order, so its findings do not depend on how many run at once.
 
 use super::estimate::Estimate;
 use serde::{Deserialize, Serialize};
@@ -105,7 +111,8 @@ impl ValueTrials {
 pub struct Findings {
     /// The trials of each value, in ascending order of value.
     pub trials: Vec<(u32, ValueTrials)>,
-    /// The smallest value that meets the expectations with every seed. Set once the value below it has failed them.
+    /// The smallest value that meets the expectations with every seed. Set once the value below it
+    /// has failed them.
     pub fewest: Option<u32>,
 }
 
@@ -122,7 +129,8 @@ pub struct FewestSearch {
     start: u32,
     seeds: u32,
     trials: BTreeMap<u32, ValueTrials>,
-    /// The smallest value that may give a valid scenario. For example, a fault may name a replica that a smaller group lacks.
+    /// The smallest value that may give a valid scenario. For example, a fault may name a replica
+    /// that a smaller group lacks.
     floor: u32,
     /// Outcomes that were recorded before the search needed them.
     buffered: BTreeMap<FewestTrial, FewestOutcome>,
@@ -136,7 +144,9 @@ impl FewestSearch {
         Self { start, seeds, trials: BTreeMap::new(), floor: 1, buffered: BTreeMap::new() }
     }
 
-    /// Returns the trials to run, most urgent first, or none if the search is finished. All but the first are speculative: they assume that a value's later seeds behave like its earlier ones, and that an untried value passes only if it is above the start and above every failed value.
+    /// Returns the trials to run, most urgent first, or none if the search is finished. All but the
+    /// first are speculative: they assume that a value's later seeds behave like its earlier ones,
+    /// and that an untried value passes only if it is above the start and above every failed value.
     pub fn due(&self) -> Vec<FewestTrial> {
         let failed = self.trials.iter().rfind(|(_, trials)| trials.met < trials.runs());
         let threshold = failed.map_or(self.start, |(value, _)| self.start.max(*value));
@@ -158,7 +168,8 @@ impl FewestSearch {
     /// Records the outcome of `trial`.
     ///
     /// # Errors
-    /// Returns an error if the search needs a trial that failed, or a value at or above the start that makes the scenario invalid.
+    /// Returns an error if the search needs a trial that failed, or a value at or above the start
+    /// that makes the scenario invalid.
     pub fn record(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<(), String> {
         self.buffered.insert(trial, outcome);
         while let Some((FewestTrial { value, .. }, outcome)) =
@@ -196,7 +207,8 @@ impl FewestSearch {
         self.trials.get(&value).map_or(0, ValueTrials::runs)
     }
 
-    /// Returns `(low, high)`, where `high` is the smallest tried value that has never failed, and `low` is the largest value below it that failed or is invalid.
+    /// Returns `(low, high)`, where `high` is the smallest tried value that has never failed, and
+    /// `low` is the largest value below it that failed or is invalid.
     fn bracket(&self) -> Option<(u32, u32)> {
         let (&high, _) = self.trials.iter().find(|(_, trials)| trials.met == trials.runs())?;
         Some((

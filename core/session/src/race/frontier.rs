@@ -1,8 +1,10 @@
-//! The Pareto frontier of cost and p99 latency: the lanes (compared settings) of a race that no other lane dominates.
+//! The Pareto frontier of cost and p99 latency: the lanes (compared settings) of a race that no
+//! other lane dominates.
 
 use super::{Table, Work};
 
-/// Returns whether each `[cost, p99]` point is on the Pareto frontier, meaning that no other is as good in both and better in one.
+/// Returns whether each `[cost, p99]` point is on the Pareto frontier, meaning that no other is as
+/// good in both and better in one.
 pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     let is_dominated = |point: &[f64; 2]| {
         points
@@ -13,7 +15,8 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     points.iter().map(|point| point.as_ref().is_some_and(|point| !is_dominated(point))).collect()
 }
 
-/// Returns the [`frontier`] of the lanes without a shortfall. A lane that leaves work undone is cheap and fast for that reason, so it is excluded.
+/// Returns the [`frontier`] of the lanes without a shortfall. A lane that leaves work undone is
+/// cheap and fast for that reason, so it is excluded.
 pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
     let eligible = points
         .iter()
@@ -28,7 +31,8 @@ impl Table {
         frontier_without(&self.shortfalls(), &self.cost_and_p99())
     }
 
-    /// Returns each lane's mean cost and p99: of the clients' latency if there are clients, and otherwise of the turnaround time. A lane that answered or completed nothing has `None`.
+    /// Returns each lane's mean cost and p99: of the clients' latency if there are clients, and
+    /// otherwise of the turnaround time. A lane that answered or completed nothing has `None`.
     pub fn cost_and_p99(&self) -> Vec<Option<[f64; 2]>> {
         let point = |lane: &super::Row| {
             let has_clients = lane.mean("clients_goodput").is_some();

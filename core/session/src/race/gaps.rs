@@ -1,10 +1,13 @@
 //! The seeds under which a setting has no usable value of a metric.
 //!
-//! A mean over the remaining seeds would leave out exactly the worst runs, so a setting with such gaps cannot be best in that metric. Races, load sweeps and sweeps from plan files all apply this rule.
+//! A mean over the remaining seeds would leave out exactly the worst runs, so a setting with such
+//! gaps cannot be best in that metric. Races, load sweeps and sweeps from plan files all apply this
+//! rule.
 
 use serde::Serialize;
 
-/// The prefixes of the metrics that have no value when all went well: no leader failed, or nothing was ever down.
+/// The prefixes of the metrics that have no value when all went well: no leader failed, or nothing
+/// was ever down.
 const MISSING_WHEN_HEALTHY: [&str; 4] =
     ["failover_", "control.failover.", "availability_nines", "availability.nines"];
 
@@ -19,11 +22,13 @@ pub struct Gaps {
 }
 
 impl Gaps {
-    /// Returns the gaps of each setting. `values` holds the values of `metric` by setting, and then by seed.
+    /// Returns the gaps of each setting. `values` holds the values of `metric` by setting, and then
+    /// by seed.
     pub fn by_setting(metric: &str, values: &[Vec<Option<f64>>]) -> Vec<Self> {
         let is_required = !MISSING_WHEN_HEALTHY.iter().any(|prefix| metric.starts_with(prefix));
         let seeds = values.iter().map(Vec::len).max().unwrap_or(0);
-        // A seed that gives no setting a value, such as one that draws no fault, favours none of them.
+        // A seed that gives no setting a value, such as one that draws no fault, favours none of
+        // them.
         let is_measured =
             |seed: &usize| values.iter().any(|setting| matches!(setting.get(*seed), Some(Some(_))));
         let measured_seeds = (0..seeds).filter(is_measured).count();

@@ -1,6 +1,7 @@
 //! One heat of a race: a run of every lane (compared setting) with the same seed, in lockstep.
 //!
-//! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only the events between the lanes are buffered, not whole runs.
+//! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only
+//! the events between the lanes are buffered, not whole runs.
 
 use super::divergence::{Difference, Divergence};
 use super::metric::{FIGURES, WORK_START};
@@ -94,7 +95,9 @@ impl Heat {
         }
     }
 
-    /// Advances `lane` to the leader's time `now`. The lane's clock stays at its latest event, because if that was its last, a standalone run would end there or at the end of the scenario.
+    /// Advances `lane` to the leader's time `now`. The lane's clock stays at its latest event,
+    /// because if that was its last, a standalone run would end there or at the end of the
+    /// scenario.
     fn catch_up(&mut self, lane: usize, now: Time) {
         while !self.runners[lane].is_finished {
             match self.runners[lane].world.next_time() {
@@ -170,7 +173,8 @@ impl Heat {
     }
 }
 
-/// Estimates the finished fraction of a run from its time or, if it has no end time, from its completed tasks.
+/// Estimates the finished fraction of a run from its time or, if it has no end time, from its
+/// completed tasks.
 pub(super) fn progress_of(world: &World, scenario: &Scenario) -> f64 {
     let fraction = match scenario.until {
         Some(until) => world.now().0 as f64 / until.0.max(1) as f64,

@@ -1,13 +1,18 @@
-//! Offered load: the tasks' demand divided by the nodes' capacity, and a scenario rescaled to another load.
+//! Offered load: the tasks' demand divided by the nodes' capacity, and a scenario rescaled to
+//! another load.
 //!
-//! The load ρ is the mean number of processors that the tasks would keep busy on nodes of speed 1, divided by the number of processors weighted by their speed. It uses the sources' rates while they are active, and the nodes at the start. Crashes and submissions in the scenario's script affect every run but not ρ. Memory and disk are ignored.
+//! The load ρ is the mean number of processors that the tasks would keep busy on nodes of speed 1,
+//! divided by the number of processors weighted by their speed. It uses the sources' rates while
+//! they are active, and the nodes at the start. Crashes and submissions in the scenario's script
+//! affect every run but not ρ. Memory and disk are ignored.
 
 use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 
 /// Returns the offered load ρ of `scenario`.
 ///
 /// # Errors
-/// Returns an error if a source lists its tasks explicitly (a list has no rate), if a service time has no mean, or if there are no sources or no nodes.
+/// Returns an error if a source lists its tasks explicitly (a list has no rate), if a service time
+/// has no mean, or if there are no sources or no nodes.
 pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
     let problem = |path: String, message: &str| Problem { path, message: message.to_owned() };
     if scenario.workload.is_empty() {
@@ -44,7 +49,8 @@ pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
     }
 }
 
-/// Returns `scenario` with the arrivals of all sources scaled by the same factor, so that its load is `rho`.
+/// Returns `scenario` with the arrivals of all sources scaled by the same factor, so that its load
+/// is `rho`.
 ///
 /// # Errors
 /// Returns an error if [`load`] does, or if the scaled arrivals are out of range.

@@ -1,4 +1,5 @@
-//! The metrics by which sweeps and the lanes (settings) of a race are compared. The command line, the web page and the tests share this table.
+//! The metrics by which sweeps and the lanes (settings) of a race are compared. The command line,
+//! the web page and the tests share this table.
 
 use super::estimate::Estimate;
 use super::work::Work;
@@ -22,7 +23,8 @@ pub struct Figure {
 /// The source of a metric's value.
 enum Source {
     View(fn(&Metrics, &Tally) -> Option<f64>),
-    /// A lookup through `Facts`, for values that [`Metrics`] does not hold. The key is an alias of a metric in a scenario's `expect` section.
+    /// A lookup through `Facts`, for values that [`Metrics`] does not hold. The key is an alias of
+    /// a metric in a scenario's `expect` section.
     Facts,
 }
 
@@ -54,7 +56,8 @@ pub enum Better {
     Neither,
 }
 
-/// Obscure keys that are kept for compatibility, each with a clearer alias that a sweep's plan also accepts.
+/// Obscure keys that are kept for compatibility, each with a clearer alias that a sweep's plan also
+/// accepts.
 const ALIASES: [(&str, &str); 4] = [
     ("missed", "missed_deadlines"),
     ("probe_broken", "probe_safety_violations"),
@@ -68,7 +71,8 @@ impl Figure {
         ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, alias)| alias)
     }
 
-    /// Returns whether only some scenarios have this metric: those with a probe, clients, a failure detector, redundancy, autoscalers or data, batch jobs, disks or a replicated control plane.
+    /// Returns whether only some scenarios have this metric: those with a probe, clients, a failure
+    /// detector, redundancy, autoscalers or data, batch jobs, disks or a replicated control plane.
     pub fn is_optional(&self) -> bool {
         [
             "probe_",
@@ -85,7 +89,9 @@ impl Figure {
         .any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// Returns whether a run can improve this metric by leaving work undone. Times and ratios cover finished work only, undone work costs and wastes nothing, a hanging request has not failed, and a task counts as completed even if its client has given up.
+    /// Returns whether a run can improve this metric by leaving work undone. Times and ratios cover
+    /// finished work only, undone work costs and wastes nothing, a hanging request has not failed,
+    /// and a task counts as completed even if its client has given up.
     pub fn favours_undone_work(&self) -> bool {
         let families =
             ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
@@ -101,7 +107,8 @@ impl Figure {
         families.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// Returns whether a lane with `shortfall`, as computed by [`super::shortfalls`], is disqualified from winning this metric.
+    /// Returns whether a lane with `shortfall`, as computed by [`super::shortfalls`], is
+    /// disqualified from winning this metric.
     pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
     }
@@ -111,7 +118,9 @@ impl Figure {
         self.disqualifies(shortfall)
     }
 
-    /// Returns whether each lane is best in this metric; none is if all are equally good. If two confidence intervals overlap, neither mean beats the other. A lane that is disqualified by its shortfall is never best and beats no other.
+    /// Returns whether each lane is best in this metric; none is if all are equally good. If two
+    /// confidence intervals overlap, neither mean beats the other. A lane that is disqualified by
+    /// its shortfall is never best and beats no other.
     pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
         self.best_among(
             estimates,
@@ -131,7 +140,9 @@ impl Figure {
         clear_winners(self.better, estimates, &eligible)
     }
 
-    /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as when no task was completed. Write latencies, failovers and stale reads are not available this way, and need [`Figure::measure`].
+    /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as
+    /// when no task was completed. Write latencies, failovers and stale reads are not available
+    /// this way, and need [`Figure::measure`].
     pub fn value(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
@@ -144,7 +155,8 @@ impl Figure {
         self.value(metrics, tally)
     }
 
-    /// Returns the metric's value in `world`, which has `metrics` and `tally`, or `None` if the run has no value.
+    /// Returns the metric's value in `world`, which has `metrics` and `tally`, or `None` if the run
+    /// has no value.
     pub fn measure(&self, world: &dyn Facts, metrics: &Metrics, tally: &Tally) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
@@ -175,7 +187,8 @@ pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
     values.iter().map(|value| !all_equal && value.is_some_and(|value| !is_beaten(value))).collect()
 }
 
-/// Returns whether each estimate is best, treating overlapping confidence intervals as a tie. `eligible` is `all` with `None` for the lanes that may not win.
+/// Returns whether each estimate is best, treating overlapping confidence intervals as a tie.
+/// `eligible` is `all` with `None` for the lanes that may not win.
 fn clear_winners(
     better: Better,
     all: &[Option<Estimate>],
@@ -207,12 +220,14 @@ fn if_completed(metrics: &Metrics, value: f64) -> Option<f64> {
     (metrics.all.tasks > 0).then_some(value)
 }
 
-/// Returns a `cost` per command, unless it is zero only because the control plane has acknowledged nothing.
+/// Returns a `cost` per command, unless it is zero only because the control plane has acknowledged
+/// nothing.
 fn if_committed(metrics: &Metrics, cost: f64) -> Option<f64> {
     (cost > 0.0 || metrics.probe?.answered > 0).then_some(cost)
 }
 
-/// Returns the number of rejected tasks, excluding those cancelled by speculative execution: one for each copy that is no longer running.
+/// Returns the number of rejected tasks, excluding those cancelled by speculative execution: one
+/// for each copy that is no longer running.
 fn rejected_count(metrics: &Metrics, tally: &Tally) -> u64 {
     let Some(batch) = &metrics.batch else { return tally.rejected };
     let running: u32 =
@@ -417,7 +432,8 @@ pub const FIGURES: &[Figure] = &[
     }),
 ];
 
-/// The index of the first [`Work`] count in [`FIGURES`]. These counts come last, and reports show them as a shortfall instead of as metrics.
+/// The index of the first [`Work`] count in [`FIGURES`]. These counts come last, and reports show
+/// them as a shortfall instead of as metrics.
 pub(crate) const WORK_START: usize = FIGURES.len() - 4;
 
 #[cfg(test)]

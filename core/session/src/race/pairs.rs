@@ -1,6 +1,8 @@
-//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race, and compares its turnaround times.
+//! Paired comparison: checks that each task is the same in all lanes (compared settings) of a race,
+//! and compares its turnaround times.
 //!
-//! Tasks are numbered in order of arrival, so equal IDs mean the same task. A task is retained only until it has ended in all lanes.
+//! Tasks are numbered in order of arrival, so equal IDs mean the same task. A task is retained only
+//! until it has ended in all lanes.
 
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -38,11 +40,13 @@ pub(super) struct PairedTasks {
     totals: Vec<PairedTotals>,
     /// The lane and ID of the first task that differed from its arrival in another lane.
     mismatch: Option<(usize, TaskId)>,
-    /// Whether pairing is off because a lane has clients or batch jobs. Their attempts, later stages and speculative copies differ between lanes by design.
+    /// Whether pairing is off because a lane has clients or batch jobs. Their attempts, later
+    /// stages and speculative copies differ between lanes by design.
     is_disabled: bool,
 }
 
-/// Differences in turnaround time between a lane and the first lane, over the tasks that both completed.
+/// Differences in turnaround time between a lane and the first lane, over the tasks that both
+/// completed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct PairedTotals {
     /// The sum of this lane's turnaround times minus the first lane's, in microseconds.
@@ -88,7 +92,8 @@ impl PairedTasks {
         self.mismatch
     }
 
-    /// Returns the first mismatch at the end of the race, when a task that is missing from a lane also counts.
+    /// Returns the first mismatch at the end of the race, when a task that is missing from a lane
+    /// also counts.
     pub fn final_mismatch(&self) -> Option<(usize, TaskId)> {
         let missing = |(index, pair): (usize, &PairedTask)| {
             let lane = pair.lanes.iter().position(|(arrived, _)| !arrived)?;

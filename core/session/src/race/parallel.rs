@@ -1,4 +1,5 @@
-//! Independent runs on all cores. Results come in the order of the runs, so nothing depends on how many cores there are.
+//! Independent runs on all cores. Results come in the order of the runs, so nothing depends on how
+//! many cores there are.
 
 use std::num::NonZero;
 use std::sync::Mutex;
@@ -6,7 +7,9 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use switchyard_base::order::Sort as _;
 
-/// Calls `run` for each index below `count` and returns the results, or the error with the lowest index. Each run reports its progress from 0 to 1 to its callback, and `on_progress` receives the overall progress.
+/// Calls `run` for each index below `count` and returns the results, or the error with the lowest
+/// index. Each run reports its progress from 0 to 1 to its callback, and `on_progress` receives the
+/// overall progress.
 pub(super) fn run_all<T: Send, E: Send>(
     count: usize,
     run: impl Fn(usize, &dyn Fn(f64)) -> Result<T, E> + Sync,
@@ -17,7 +20,8 @@ pub(super) fn run_all<T: Send, E: Send>(
     let progress = Mutex::new(vec![0.0; count]);
     let work = || {
         let mut done = Vec::new();
-        // Indices are claimed in order, so when a run fails, all earlier ones have started and the first error is still found.
+        // Indices are claimed in order, so when a run fails, all earlier ones have started and the
+        // first error is still found.
         while !failed.load(Ordering::Relaxed) {
             let index = next.fetch_add(1, Ordering::Relaxed);
             if index >= count {

@@ -19,7 +19,8 @@ impl Percentiles {
     /// The names of [`Self::values`] in tables.
     pub const NAMES: [&str; 3] = ["median", "p99", "max"];
 
-    /// Computes the percentiles of `values`, which has one value per seed. Returns `None` if it is empty.
+    /// Computes the percentiles of `values`, which has one value per seed. Returns `None` if it is
+    /// empty.
     pub fn new(mut values: Vec<f64>) -> Option<Self> {
         values.sort_unstable_by(f64::total_cmp);
         let max = *values.last()?;
@@ -27,7 +28,8 @@ impl Percentiles {
         Some(Self { seeds: values.len(), median: percentile(50), p99: percentile(99), max })
     }
 
-    /// Returns the median, p99 and maximum as table cells, which are `None` for a metric without values.
+    /// Returns the median, p99 and maximum as table cells, which are `None` for a metric without
+    /// values.
     pub fn values(percentiles: Option<Self>) -> [Option<f64>; 3] {
         percentiles.map_or([None; 3], |Self { median, p99, max, .. }| [median, p99, max].map(Some))
     }

@@ -1,7 +1,9 @@
-//! Settings: the scenario overrides that define the lanes (competing configurations) of a race, parsed from the command line.
+//! Settings: the scenario overrides that define the lanes (competing configurations) of a race,
+//! parsed from the command line.
 //!
-//! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every combination. Paths that begin with
-//! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `retry`, ...) need no `policies.` before them.
+//! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every
+//! combination. Paths that begin with a policy (`queue`, `balance`, `place`, `predict`, `binding`,
+//! `detect`, `retry`, ...) need no `policies.` before them.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -15,7 +17,8 @@ use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenari
 pub const LANES: RangeInclusive<usize> = 2..=6;
 /// The allowed number of seeds in a race.
 pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
-/// The maximum number of values that a range expands to, which is more than any race or sweep accepts.
+/// The maximum number of values that a range expands to, which is more than any race or sweep
+/// accepts.
 const RANGE_VALUES_MAX: usize = 10_000;
 
 /// The keys under `policies` in a scenario.
@@ -38,7 +41,8 @@ const POLICIES: [&str; 14] = [
 /// The policies whose value alone is a clear lane name, such as `sjf` for `queue=sjf`.
 const NAMED_BY_VALUE: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];
 
-/// The overrides that one lane applies to the scenario, as in [`Scenario::with`]. There are none for the unchanged scenario.
+/// The overrides that one lane applies to the scenario, as in [`Scenario::with`]. There are none
+/// for the unchanged scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
     /// The lane's name in tables and charts.
@@ -100,10 +104,13 @@ impl fmt::Display for Refused {
 
 impl std::error::Error for Refused {}
 
-/// Returns a lane for each of `settings`, applied to `base`. The scenario's expectations are dropped. So is every scripted input that would replace a policy under comparison, so that each lane keeps its stated policies.
+/// Returns a lane for each of `settings`, applied to `base`. The scenario's expectations are
+/// dropped. So is every scripted input that would replace a policy under comparison, so that each
+/// lane keeps its stated policies.
 ///
 /// # Errors
-/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario, or if it would change the tasks or the end time.
+/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario,
+/// or if it would change the tasks or the end time.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused> {
     let lane = |LaneConfig { setting, config }| {
         if config.additions.is_empty() {
@@ -243,7 +250,8 @@ impl Setting {
             .any(|(overridden, _)| overridden.strip_prefix(path).is_some_and(is_subpath))
     }
 
-    /// Returns whether the setting overrides the whole `policies` section. The policies under comparison are then those that differ between lanes.
+    /// Returns whether the setting overrides the whole `policies` section. The policies under
+    /// comparison are then those that differ between lanes.
     fn sets_all_policies(&self) -> bool {
         self.sets.iter().any(|(overridden, _)| overridden == "policies")
     }
@@ -279,7 +287,8 @@ pub struct Axis {
     values: Vec<String>,
 }
 
-/// Reads `queue=fcfs,sjf`, or `nodes.0.count=2..5`. Commas within brackets and quotes belong to a value.
+/// Reads `queue=fcfs,sjf`, or `nodes.0.count=2..5`. Commas within brackets and quotes belong to a
+/// value.
 ///
 /// # Errors
 /// Returns an error if the path or a value is missing. The message describes the expected form.
@@ -297,7 +306,8 @@ pub fn axis(text: &str) -> Result<Axis, String> {
     }
 }
 
-/// Returns the integers in an inclusive range such as `5..9`. A very long range is truncated, but still exceeds what any race or sweep accepts.
+/// Returns the integers in an inclusive range such as `5..9`. A very long range is truncated, but
+/// still exceeds what any race or sweep accepts.
 #[doc(hidden)]
 pub fn expand_range(text: &str) -> Option<Vec<String>> {
     let (low, high) = text.split_once("..")?;
@@ -330,7 +340,8 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
     Ok(combinations.into_iter().map(named_setting).collect())
 }
 
-/// Parses the setting of one lane, such as `queue=sjf,balance=geo`. The setting `as-is` changes nothing.
+/// Parses the setting of one lane, such as `queue=sjf,balance=geo`. The setting `as-is` changes
+/// nothing.
 ///
 /// # Errors
 /// Returns an error if a path or value is missing. The message describes the expected form.
@@ -347,7 +358,8 @@ pub fn setting(text: &str) -> Result<Setting, String> {
     Ok(named_setting(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }
 
-/// Returns a setting for each lane's policies, as stored in a link. Each is named after the policies that differ between lanes.
+/// Returns a setting for each lane's policies, as stored in a link. Each is named after the
+/// policies that differ between lanes.
 pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
     let serialized: Vec<Value> =
         lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
@@ -397,7 +409,8 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
     serialized.iter().enumerate().map(setting).collect()
 }
 
-/// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)` pairs in `extra_overrides`.
+/// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)`
+/// pairs in `extra_overrides`.
 pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) -> Vec<Setting> {
     let mut settings = of_policies(lanes);
     let have_equal_policies = lanes.iter().all(|lane| *lane == lanes[0]);
@@ -413,7 +426,8 @@ pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) ->
     settings
 }
 
-/// Returns a setting for each protocol in the scenario's `compare` section, named after the protocol and any deliberate mistake.
+/// Returns a setting for each protocol in the scenario's `compare` section, named after the
+/// protocol and any deliberate mistake.
 pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
         name: control.mistake().map_or_else(
@@ -445,7 +459,8 @@ fn named_setting(overrides: Vec<(String, String)>) -> Setting {
     }
 }
 
-/// Expands a short policy path, such as `queue` to `policies.queue`. Other paths are returned unchanged.
+/// Expands a short policy path, such as `queue` to `policies.queue`. Other paths are returned
+/// unchanged.
 pub fn full_path(path: &str) -> String {
     if POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(path)) {
         format!("policies.{path}")

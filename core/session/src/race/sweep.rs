@@ -1,6 +1,9 @@
-//! Load sweeps. A sweep runs the same lanes (competing settings) at rising load, and finds where the best lane changes.
+//! Load sweeps. A sweep runs the same lanes (competing settings) at rising load, and finds where
+//! the best lane changes.
 //!
-//! The arrivals of all lanes are scaled by the same factor, so that the first lane's nodes have the load ρ ([`super::load`]). Every load uses the same random draws. A run with a fixed end time leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
+//! The arrivals of all lanes are scaled by the same factor, so that the first lane's nodes have the
+//! load ρ ([`super::load`]). Every load uses the same random draws. A run with a fixed end time
+//! leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
 
 use super::estimate::Estimate;
 use super::gaps::Gaps;
@@ -69,7 +72,8 @@ pub struct Point {
 pub struct Cell {
     /// The number of completed tasks, averaged over the seeds.
     pub completed: f64,
-    /// The values in seconds, indexed by `Measure` and then by seed. A seed in which no task was completed has `None`.
+    /// The values in seconds, indexed by `Measure` and then by seed. A seed in which no task was
+    /// completed has `None`.
     runs: [Vec<Option<f64>>; 2],
     /// The offered and unfinished work with each seed.
     #[serde(default)]
@@ -103,13 +107,16 @@ pub struct Sweep {
     world: Option<World>,
 }
 
-/// The result of one run: the number of completed tasks, the value of each `Measure`, and the work counts.
+/// The result of one run: the number of completed tasks, the value of each `Measure`, and the work
+/// counts.
 type Outcome = (u64, [Option<f64>; 2], Work);
 
-/// Parses loads from a range (`0.1..0.95`), a range with a count that includes both ends (`0.1..0.95/10`), or a list (`0.5,0.8,0.9`).
+/// Parses loads from a range (`0.1..0.95`), a range with a count that includes both ends
+/// (`0.1..0.95/10`), or a list (`0.5,0.8,0.9`).
 ///
 /// # Errors
-/// Returns an error if `text` is malformed or the loads are invalid. The message describes what was expected.
+/// Returns an error if `text` is malformed or the loads are invalid. The message describes what was
+/// expected.
 pub fn loads(text: &str) -> Result<Vec<f64>, String> {
     let syntax_error = || {
         format!(
@@ -132,7 +139,8 @@ pub fn loads(text: &str) -> Result<Vec<f64>, String> {
 /// Returns `count` evenly spaced loads from `low` to `high`, inclusive.
 ///
 /// # Errors
-/// Returns an error if the loads or their count are out of range or not ascending. The message describes what was expected.
+/// Returns an error if the loads or their count are out of range or not ascending. The message
+/// describes what was expected.
 pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, String> {
     if low >= high || !(2..=POINTS_MAX).contains(&count) {
         return Err(format!(
@@ -213,7 +221,8 @@ impl Sweep {
         Ok(self.world.is_none())
     }
 
-    /// Runs the whole sweep from the start on all cores, and passes the progress from 0 to 1 to `on_progress`. The curves are the same as with [`Sweep::advance`].
+    /// Runs the whole sweep from the start on all cores, and passes the progress from 0 to 1 to
+    /// `on_progress`. The curves are the same as with [`Sweep::advance`].
     ///
     /// # Errors
     /// Returns an error if a lane cannot be run at some load.
@@ -276,7 +285,8 @@ impl Sweep {
     }
 }
 
-/// Creates the world for the run with index `run`. `base_load` is the first lane's load before scaling.
+/// Creates the world for the run with index `run`. `base_load` is the first lane's load before
+/// scaling.
 fn create_world(
     lanes: &[LaneConfig],
     base_load: f64,
@@ -310,7 +320,8 @@ fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, Refused> {
 }
 
 impl Point {
-    /// Returns each lane's work if the lane leaves too much undone at this load: see [`shortfalls`].
+    /// Returns each lane's work if the lane leaves too much undone at this load: see
+    /// [`shortfalls`].
     pub fn shortfalls(&self) -> Vec<Option<Work>> {
         shortfalls(&self.lanes.iter().map(|cell| Work::mean(&cell.work)).collect::<Vec<_>>())
     }
@@ -355,7 +366,9 @@ impl Cell {
 }
 
 impl Curves {
-    /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that the winner changes as seldom as possible. A lane with a shortfall cannot win. The entry is `None` if no eligible lane completed a task.
+    /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that
+    /// the winner changes as seldom as possible. A lane with a shortfall cannot win. The entry is
+    /// `None` if no eligible lane completed a task.
     pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let best_lanes = |point: &Point| {
             let values: Vec<_> = point
@@ -369,7 +382,8 @@ impl Curves {
         let mut rest: Vec<_> = self.points.iter().map(best_lanes).collect();
         let mut winners = Vec::new();
         while !rest.is_empty() {
-            // Count for how many consecutive loads each of the currently best lanes stays among the best.
+            // Count for how many consecutive loads each of the currently best lanes stays among the
+            // best.
             let streak = |lane: &usize| rest.iter().take_while(|best| best.contains(lane)).count();
             let longest = rest[0].iter().map(|lane| (streak(lane), std::cmp::Reverse(*lane))).max();
             let (loads, lane) = longest.map_or((1, None), |(loads, lane)| (loads, Some(lane.0)));
@@ -379,7 +393,8 @@ impl Curves {
         winners
     }
 
-    /// Returns the winner at each load where it is significantly better than every other lane. A single seed cannot show significance, so then all winners count.
+    /// Returns the winner at each load where it is significantly better than every other lane. A
+    /// single seed cannot show significance, so then all winners count.
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let is_significant = |point: &Point, winner: usize| {
             let others =
@@ -394,7 +409,8 @@ impl Curves {
             .collect()
     }
 
-    /// Returns the loads at which `lane` leaves too much work undone, each with the lane's work counts.
+    /// Returns the loads at which `lane` leaves too much work undone, each with the lane's work
+    /// counts.
     pub fn shortfalls(&self, lane: usize) -> Vec<(f64, Work)> {
         self.points
             .iter()
@@ -407,7 +423,9 @@ impl Curves {
         self.clear_winners(measure) == self.winners(measure)
     }
 
-    /// Returns the loads at which the winner changes, by linear interpolation between adjacent loads. If it changes because one of the two lanes has a shortfall, interpolation is meaningless and the higher load is used.
+    /// Returns the loads at which the winner changes, by linear interpolation between adjacent
+    /// loads. If it changes because one of the two lanes has a shortfall, interpolation is
+    /// meaningless and the higher load is used.
     pub fn crossings(&self, measure: Measure) -> Vec<Crossing> {
         let winners = self.winners(measure);
         let pairs = self.points.windows(2).zip(winners.windows(2));
@@ -426,7 +444,8 @@ impl Curves {
                     clear: true,
                 });
             }
-            // The new winner's value minus the old winner's, which falls from at least 0 to below 0.
+            // The new winner's value minus the old winner's, which falls from at least 0 to
+            // below 0.
             let gap_at =
                 |point: &Point| point.lanes[to].paired_difference(&point.lanes[from], measure);
             let gap_before = gap_at(before)?;
@@ -502,7 +521,8 @@ mod tests {
             work: Vec::new(),
         };
         let point = |rho, other| Point { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
-        // The second lane is 0.1 slower with every seed at the first load, but only on average at the second.
+        // The second lane is 0.1 slower with every seed at the first load, but only on average at
+        // the second.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];
         let curves = Curves { lanes: vec![String::new(); 2], seeds: 3, points };
         assert_eq!(curves.winners(Measure::Mean), [Some(0), Some(0)]);

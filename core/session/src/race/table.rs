@@ -1,4 +1,5 @@
-//! The results of a race: a row of metrics for each lane (competing setting), with the best values marked and each lane compared with the first.
+//! The results of a race: a row of metrics for each lane (competing setting), with the best values
+//! marked and each lane compared with the first.
 
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
@@ -24,20 +25,25 @@ pub struct Row {
     pub setting: Setting,
     /// The metrics in the order of [`FIGURES`], with `None` for those that no run has.
     pub figures: Vec<Option<Estimate>>,
-    /// Whether the lane is best in each metric, meaning that no lane is significantly better. None is best if all are equal. See [`super::Figure::best`].
+    /// Whether the lane is best in each metric, meaning that no lane is significantly better. None
+    /// is best if all are equal. See [`super::Figure::best`].
     pub best: Vec<bool>,
-    /// The fingerprint (hash of all events) of the run with the first seed, as `switchyard run` prints it.
+    /// The fingerprint (hash of all events) of the run with the first seed, as `switchyard run`
+    /// prints it.
     pub fingerprint: u64,
-    /// The paired comparison with the first lane. `None` for the first lane itself, or if no task was completed in both.
+    /// The paired comparison with the first lane. `None` for the first lane itself, or if no task
+    /// was completed in both.
     pub paired: Option<Paired>,
     /// The point at which the run with the first seed diverges from the first lane's, if it does.
     pub parted: Option<FirstDifference>,
 }
 
-/// A paired comparison: the turnaround time of each task in a lane minus that of the same task in the first lane.
+/// A paired comparison: the turnaround time of each task in a lane minus that of the same task in
+/// the first lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Paired {
-    /// The mean difference in seconds, over the tasks that both lanes completed. The confidence interval is over the seeds.
+    /// The mean difference in seconds, over the tasks that both lanes completed. The confidence
+    /// interval is over the seeds.
     pub difference: Estimate,
     /// The number of tasks completed sooner than in the first lane.
     pub faster: u64,

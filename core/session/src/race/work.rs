@@ -1,24 +1,34 @@
-//! Counts the work that a run was offered and left undone, and finds the runs that leave too much undone to be compared fairly.
+//! Counts the work that a run was offered and left undone, and finds the runs that leave too much
+//! undone to be compared fairly.
 //!
-//! Times are measured over finished tasks, so a run that drops or never finishes its hard tasks looks fast and cheap (survivorship bias). Such a run has a *shortfall*, and cannot win any metric that leaving work undone improves. Races, load sweeps, sweeps from plan files and the web page all use [`shortfalls`].
+//! Times are measured over finished tasks, so a run that drops or never finishes its hard tasks
+//! looks fast and cheap (survivorship bias). Such a run has a *shortfall*, and cannot win any
+//! metric that leaving work undone improves. Races, load sweeps, sweeps from plan files and the web
+//! page all use [`shortfalls`].
 //!
-//! A run has a shortfall if it is stuck, or if it leaves a far larger fraction undone than another run. Tasks that are merely in flight at the end are not counted, up to the number that a stable queue holds, or more if two runs differ only in their queueing order.
+//! A run has a shortfall if it is stuck, or if it leaves a far larger fraction undone than another
+//! run. Tasks that are merely in flight at the end are not counted, up to the number that a stable
+//! queue holds, or more if two runs differ only in their queueing order.
 
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Time;
 use switchyard_world::stats::max_stable_queue;
 use switchyard_world::view::{BatchJobView, BatchStatus, Metrics, Tally, View};
 
-/// The extra fraction of its work that a run may leave undone compared with another. More would hide its whole 99th percentile.
+/// The extra fraction of its work that a run may leave undone compared with another. More would
+/// hide its whole 99th percentile.
 const TOLERANCE: f64 = 0.01;
 /// The relative difference that is required when both runs leave much undone.
 const MARGIN: f64 = 0.25;
-/// The maximum ratio between the numbers of tasks that two queueing orders leave waiting, for the same amount of work.
+/// The maximum ratio between the numbers of tasks that two queueing orders leave waiting, for the
+/// same amount of work.
 const ORDER_FACTOR: f64 = 10.0;
-/// The number of equal segments that a run is divided into. It is stalled if nothing was completed in the last one.
+/// The number of equal segments that a run is divided into. It is stalled if nothing was completed
+/// in the last one.
 const STALL_SEGMENTS: usize = 10;
 
-/// The work counts of a run, in requests if it has clients and otherwise in tasks. Counts over several seeds are means.
+/// The work counts of a run, in requests if it has clients and otherwise in tasks. Counts over
+/// several seeds are means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Work {
@@ -94,12 +104,14 @@ impl Work {
             // The first task of a run may simply be long.
             (false, ..) | (true, false, true) => work,
             (true, true, false) => Self { in_flight: 0.0, stuck: work.in_flight, ..work },
-            // A worker's pause or the first election may still end, so this is a shortfall only if another run does better.
+            // A worker's pause or the first election may still end, so this is a shortfall only if
+            // another run does better.
             (true, ..) => Self { in_flight: 0.0, ..work },
         }
     }
 
-    /// Returns the work counts of a finished run. If no `until` cut the run off, nothing more could happen, so all pending work is stuck.
+    /// Returns the work counts of a finished run. If no `until` cut the run off, nothing more could
+    /// happen, so all pending work is stuck.
     pub(super) fn at_end(metrics: &Metrics, tally: &Tally, until: Option<Time>) -> Self {
         let work = Self::all_in_flight(metrics, tally);
         match until {
@@ -131,7 +143,8 @@ impl Work {
     fn leaves_far_more_than(self, other: Self) -> bool {
         let share = other.share_undone();
         let stable = max_stable_queue(self.offered);
-        // Equally busy runs did the same amount of work. Shortest job first leaves the remainder in a few long tasks, whereas first come, first served leaves it in many.
+        // Equally busy runs did the same amount of work. Shortest job first leaves the remainder in
+        // a few long tasks, whereas first come, first served leaves it in many.
         let is_as_busy =
             (self.utilisation - other.utilisation).abs() <= TOLERANCE * other.utilisation;
         let excused = self
@@ -142,7 +155,8 @@ impl Work {
     }
 }
 
-/// Returns, for each of the compared `runs`, its work if it is stuck or leaves far more undone than another run.
+/// Returns, for each of the compared `runs`, its work if it is stuck or leaves far more undone than
+/// another run.
 pub fn shortfalls(runs: &[Work]) -> Vec<Option<Work>> {
     let falls_short =
         |run: &Work| run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other));
@@ -163,13 +177,15 @@ fn task_counts(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
     [offered, tally.completed, pending]
 }
 
-/// Returns the number of a job's tasks that have not arrived because an earlier stage is unfinished.
+/// Returns the number of a job's tasks that have not arrived because an earlier stage is
+/// unfinished.
 fn later_stages(job: &BatchJobView) -> u64 {
     let later = job.stages.iter().skip_while(|stage| stage.done >= stage.tasks).skip(1);
     later.map(|stage| u64::from(stage.tasks)).sum()
 }
 
-/// Returns whether tasks were present but none was completed for the last segment of the run, and for longer than any task's turnaround time.
+/// Returns whether tasks were present but none was completed for the last segment of the run, and
+/// for longer than any task's turnaround time.
 fn is_stalled(metrics: &Metrics) -> bool {
     let series = &metrics.series;
     let buckets = series.completed.iter().zip(series.waiting.iter().zip(&series.running));

@@ -62,7 +62,8 @@ struct Checkpoint {
     input_count: usize,
 }
 
-/// The data recorded from a branch's events: the trace, the Gantt chart's bars and intermediate hashes.
+/// The data recorded from a branch's events: the trace, the Gantt chart's bars and intermediate
+/// hashes.
 #[derive(Clone)]
 struct Record {
     trace: Trace,
@@ -117,7 +118,9 @@ impl Branch {
         self.inputs.iter().zip(inputs).take_while(|(left, right)| left == right).count()
     }
 
-    /// Creates a branch with `inputs` that reuses this branch's history up to `until`, or up to the first differing input if that is earlier. Also returns the state at the end of the reused history.
+    /// Creates a branch with `inputs` that reuses this branch's history up to `until`, or up to the
+    /// first differing input if that is earlier. Also returns the state at the end of the reused
+    /// history.
     pub fn with_inputs(
         &self,
         id: BranchId,
@@ -155,18 +158,21 @@ impl Branch {
         (branch, snapshot)
     }
 
-    /// Creates a branch that shares this one's history up to `now` and has no inputs or events after it. Also returns its state at `now`.
+    /// Creates a branch that shares this one's history up to `now` and has no inputs or events
+    /// after it. Also returns its state at `now`.
     pub fn fork(&self, id: BranchId, revision: u64, now: Time) -> (Self, Snapshot) {
         let inputs = self.inputs.iter().filter(|step| step.at <= now).cloned().collect();
         self.with_inputs(id, revision, inputs, now)
     }
 
-    /// Applies the input `step` just after `snapshot`, which must be the furthest simulated state. Returns the sequence number of the first resulting event.
+    /// Applies the input `step` just after `snapshot`, which must be the furthest simulated state.
+    /// Returns the sequence number of the first resulting event.
     pub fn apply_input(&mut self, snapshot: &mut Snapshot, step: Step) -> Seq {
         let at = step.at;
         self.inputs.push(step);
         if snapshot.world.is_idle() {
-            // An idle world skips its heartbeats. Now that an input follows, replay them from a checkpoint.
+            // An idle world skips its heartbeats. Now that an input follows, replay them from a
+            // checkpoint.
             *snapshot = self.restore_checkpoint(|snapshot| snapshot.world.now() < at);
         }
         self.advance(snapshot, Time(at.0 - 1), u64::MAX);
@@ -243,14 +249,16 @@ impl Branch {
         self.simulated_until
     }
 
-    /// Returns a copy of the latest checkpoint that satisfies `is_early_enough`, falling back to the start of the run.
+    /// Returns a copy of the latest checkpoint that satisfies `is_early_enough`, falling back to
+    /// the start of the run.
     pub fn restore_checkpoint(&self, is_early_enough: impl Fn(&Snapshot) -> bool) -> Snapshot {
         let found =
             self.checkpoints.iter().rev().find(|checkpoint| is_early_enough(&checkpoint.snapshot));
         found.unwrap_or(&self.checkpoints[0]).snapshot.clone()
     }
 
-    /// Returns the latest checkpoint at or before `to`, if it is far enough ahead of `current` to be worth restoring.
+    /// Returns the latest checkpoint at or before `to`, if it is far enough ahead of `current` to
+    /// be worth restoring.
     pub fn nearer_snapshot(&self, current: &Snapshot, to: Time) -> Option<Snapshot> {
         let last = self
             .checkpoints
@@ -285,7 +293,8 @@ impl Branch {
         stepped
     }
 
-    /// Takes the steps due up to and including `to`, but at most `steps` of them. Returns whether it reached `to`.
+    /// Takes the steps due up to and including `to`, but at most `steps` of them. Returns whether
+    /// it reached `to`.
     pub fn advance(&mut self, snapshot: &mut Snapshot, to: Time, mut steps: u64) -> bool {
         loop {
             self.signal_pending_input(snapshot);
@@ -319,7 +328,8 @@ impl Branch {
         snapshot
     }
 
-    /// Returns whether nothing is left to happen. An idle world is not finished while an input is pending.
+    /// Returns whether nothing is left to happen. An idle world is not finished while an input is
+    /// pending.
     pub fn is_over(&self, snapshot: &Snapshot) -> bool {
         let input = self.next_input(snapshot).is_some_and(|step| step.at <= snapshot.world.until());
         !input && snapshot.world.is_over() || snapshot.world.script_fault().is_some()
@@ -336,7 +346,8 @@ impl Branch {
         due.into_iter().chain(input).min()
     }
 
-    /// Returns the world's step count just before the event that precedes `seq`, or `None` if there is no such event.
+    /// Returns the world's step count just before the event that precedes `seq`, or `None` if there
+    /// is no such event.
     pub fn steps_before(&mut self, seq: Seq) -> Option<u64> {
         let last = Seq(seq.0.checked_sub(1)?);
         let mut snapshot = self.restore_checkpoint(|snapshot| snapshot.world.next_seq() <= last);

@@ -1,4 +1,5 @@
-//! Comparison of the current branch with a second one, which is kept at the same simulated time. Also tracks where the two first diverge.
+//! Comparison of the current branch with a second one, which is kept at the same simulated time.
+//! Also tracks where the two first diverge.
 
 use super::Session;
 use super::branch::Snapshot;
@@ -9,14 +10,17 @@ use switchyard_scenario::Step;
 use switchyard_trace::trace::{Event, Trace};
 use switchyard_world::view::View;
 
-/// The point at which two branches diverge. Each pair holds the current branch's value, then the compared branch's.
+/// The point at which two branches diverge. Each pair holds the current branch's value, then the
+/// compared branch's.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BranchPoint {
-    /// The first user input that only one branch has. Both are `Some` if the branches have different inputs at the same time.
+    /// The first user input that only one branch has. Both are `Some` if the branches have
+    /// different inputs at the same time.
     pub inputs: [Option<Step>; 2],
     /// The time of the first event that occurs in only one branch.
     pub at: Time,
-    /// The events at the first sequence number where the branches differ. An entry is `None` if that branch has not been simulated so far.
+    /// The events at the first sequence number where the branches differ. An entry is `None` if
+    /// that branch has not been simulated so far.
     pub events: [Option<Event>; 2],
 }
 
@@ -68,7 +72,8 @@ impl Session {
         self.compared_view()
     }
 
-    /// Returns the point at which the current and compared branches diverge, once both have been simulated that far.
+    /// Returns the point at which the current and compared branches diverge, once both have been
+    /// simulated that far.
     pub fn branch_point(&self) -> Option<&BranchPoint> {
         self.comparison.as_ref().and_then(|comparison| comparison.search.branch_point())
     }
@@ -78,7 +83,8 @@ impl Session {
         self.branch_point()
     }
 
-    /// Returns the first user inputs in which the current and compared branches differ, whether or not their effect is visible yet.
+    /// Returns the first user inputs in which the current and compared branches differ, whether or
+    /// not their effect is visible yet.
     pub fn differing_inputs(&self) -> Option<&[Option<Step>; 2]> {
         self.comparison.as_ref().map(|comparison| comparison.search.differing_inputs())
     }
@@ -93,7 +99,8 @@ impl Session {
         self.index_of(branch).map(|index| self.branches[index].trace())
     }
 
-    /// Returns the revision number of `branch`, which stays the same while its trace is only appended to.
+    /// Returns the revision number of `branch`, which stays the same while its trace is only
+    /// appended to.
     pub fn revision_of(&self, branch: BranchId) -> Option<u64> {
         self.index_of(branch).map(|index| self.branches[index].revision)
     }
@@ -122,7 +129,8 @@ impl Session {
         comparison.search.advance(current, compared);
     }
 
-    /// Restarts the comparison after branches were added or removed, if the compared branch still exists.
+    /// Restarts the comparison after branches were added or removed, if the compared branch still
+    /// exists.
     pub(super) fn refresh_comparison(&mut self) {
         if let Some(branch) = self.compared_branch() {
             self.compare(Some(branch));

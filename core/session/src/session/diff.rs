@@ -14,7 +14,8 @@ pub struct Contrast {
     pub workers: Vec<NodeId>,
     /// Control nodes that differ in health, role, term or log, or exist in only one view.
     pub control: Vec<ReplicaId>,
-    /// Tasks that differ in location or in whether they are running. Only tasks listed in the views are compared.
+    /// Tasks that differ in location or in whether they are running. Only tasks listed in the views
+    /// are compared.
     pub tasks: Vec<TaskId>,
     /// Metrics whose values differ.
     pub figures: Vec<Differs>,
@@ -114,7 +115,8 @@ fn same_control(left: &ControlView, right: &ControlView) -> bool {
     state(left) == state(right) && left.log == right.log
 }
 
-/// Returns the worker of each task in `view` (`None` in the central queue), and whether the task is running.
+/// Returns the worker of each task in `view` (`None` in the central queue), and whether the task is
+/// running.
 fn task_locations(view: &View) -> BTreeMap<TaskId, (Option<NodeId>, bool)> {
     let central = view.central.tasks.iter().map(|task| (task.id, (None, false)));
     let local = view.workers.iter().flat_map(|worker| {

@@ -1,6 +1,8 @@
 //! Undo and redo of the user's actions in a session.
 //!
-//! Each undo entry is a `SessionSpec`: the timed inputs of each branch, and the user's position. Restoring one reuses the unchanged branches and rebuilds the others from branches that share their history. A hundred undo levels therefore need little memory, however long the run is.
+//! Each undo entry is a `SessionSpec`: the timed inputs of each branch, and the user's position.
+//! Restoring one reuses the unchanged branches and rebuilds the others from branches that share
+//! their history. A hundred undo levels therefore need little memory, however long the run is.
 
 use super::branch::{Branch, Snapshot};
 use super::tree::BranchId;
@@ -40,7 +42,8 @@ pub enum UserAction {
 pub(super) struct UndoHistory {
     undo: VecDeque<(UserAction, SessionSpec)>,
     redo: Vec<(UserAction, SessionSpec)>,
-    /// Removed branches with their run IDs, oldest first. Undo or redo may reuse their simulated history.
+    /// Removed branches with their run IDs, oldest first. Undo or redo may reuse their simulated
+    /// history.
     retired_branches: VecDeque<(u32, Branch)>,
 }
 
@@ -87,7 +90,8 @@ pub(super) struct Position {
 }
 
 impl Session {
-    /// Undoes the last action and goes back to the time at which it was taken. Returns the action, or `None` if there is none.
+    /// Undoes the last action and goes back to the time at which it was taken. Returns the action,
+    /// or `None` if there is none.
     pub fn undo(&mut self) -> Option<UserAction> {
         let (action, spec) = self.history.undo.pop_back()?;
         self.history.redo.push((action.clone(), self.to_spec()));
@@ -95,7 +99,8 @@ impl Session {
         Some(action)
     }
 
-    /// Restores the state from before the last undo. Returns the redone action, or `None` if there is none.
+    /// Restores the state from before the last undo. Returns the redone action, or `None` if there
+    /// is none.
     pub fn redo(&mut self) -> Option<UserAction> {
         let (action, spec) = self.history.redo.pop()?;
         self.history.undo.push_back((action.clone(), self.to_spec()));
@@ -180,7 +185,8 @@ impl Session {
         self.refresh_comparison();
     }
 
-    /// Rebuilds the branch that `branch_spec` describes, from the existing branch that shares the most inputs with it.
+    /// Rebuilds the branch that `branch_spec` describes, from the existing branch that shares the
+    /// most inputs with it.
     fn rebuild_branch(&mut self, branch_spec: &BranchSpec, available: &[(u32, Branch)]) -> Branch {
         let same_run =
             available.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);

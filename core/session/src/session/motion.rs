@@ -1,10 +1,12 @@
-//! Direct access to the current `World` for animation. The moving parts are read on every frame, where building a `View` would cost more than the drawing.
+//! Direct access to the current `World` for animation. The moving parts are read on every frame,
+//! where building a `View` would cost more than the drawing.
 
 use super::Session;
 use switchyard_world::world::World;
 
 impl Session {
-    /// Returns the world at the current time, for queries such as [`World::messages`] and [`World::done`].
+    /// Returns the world at the current time, for queries such as [`World::messages`] and
+    /// [`World::done`].
     pub fn world(&self) -> &World {
         &self.snapshot.world
     }

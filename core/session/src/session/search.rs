@@ -1,6 +1,8 @@
 //! The search for the first event in which two branches differ.
 //!
-//! Two branches are identical up to their first differing input. From there, both are simulated again in lockstep until their events differ. The search goes no further than both branches have already been simulated.
+//! Two branches are identical up to their first differing input. From there, both are simulated
+//! again in lockstep until their events differ. The search goes no further than both branches have
+//! already been simulated.
 
 use super::branch::{Branch, Snapshot};
 use super::comparison::BranchPoint;
@@ -16,7 +18,8 @@ pub(super) struct BranchPointSearch {
     /// Each branch's revision number and input count when the search began.
     revisions: [(u64, usize); 2],
     differing_inputs: [Option<Step>; 2],
-    /// The two simulations. `None` once the search is finished, or if the branches have the same inputs and so are identical.
+    /// The two simulations. `None` once the search is finished, or if the branches have the same
+    /// inputs and so are identical.
     sides: Option<Box<[Side; 2]>>,
     /// The sequence number of the next event to compare.
     next_seq: Seq,
@@ -29,7 +32,8 @@ struct Side {
 }
 
 impl Side {
-    /// Simulates until event `seq` occurs and returns it, or returns `None` if it does not occur by `until`.
+    /// Simulates until event `seq` occurs and returns it, or returns `None` if it does not occur by
+    /// `until`.
     fn event(&mut self, seq: Seq, until: Time) -> Option<Event> {
         while self.snapshot.world.next_seq() <= seq {
             if self.branch.next_due(&mut self.snapshot).is_none_or(|due| due > until) {

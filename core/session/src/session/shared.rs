@@ -1,4 +1,5 @@
-//! The shareable part of a session: its branches, and intermediate hashes ("marks") of the current branch. The hashes let a recipient detect whether and where their replay diverges.
+//! The shareable part of a session: its branches, and intermediate hashes ("marks") of the current
+//! branch. The hashes let a recipient detect whether and where their replay diverges.
 
 use super::history::{BranchSpec, Position, SessionSpec};
 use super::tree::BranchId;
@@ -15,7 +16,8 @@ pub const MARKS_MAX: usize = 8;
 /// The initial number of events between hashes. The spacing doubles when there are too many.
 const FIRST_SPACING: u64 = 128;
 
-/// The maximum number of steps taken to reach a shared time. The limit is needed because a link is untrusted input.
+/// The maximum number of steps taken to reach a shared time. The limit is needed because a link is
+/// untrusted input.
 const OPENING_STEPS_MAX: u64 = 5_000_000;
 
 /// The branches of a session, as plain data.
@@ -34,7 +36,8 @@ pub struct Tree {
 pub struct SharedBranch {
     /// The name that the user gave the branch.
     pub name: Option<String>,
-    /// The index of the parent, which is an earlier branch, and the time of the fork. `None` for the root.
+    /// The index of the parent, which is an earlier branch, and the time of the fork. `None` for
+    /// the root.
     pub parent: Option<(usize, Time)>,
     /// The time up to which the branch was simulated.
     pub known_until: Time,
@@ -70,11 +73,14 @@ pub struct Mark {
 /// The point at which a replay diverged from the shared run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Departure {
-    /// The number of events that are certainly equal: those covered by matching hashes before the first mismatch.
+    /// The number of events that are certainly equal: those covered by matching hashes before the
+    /// first mismatch.
     pub equal: u64,
-    /// The event by which the runs have diverged at the latest, or `None` if only the final hash differs.
+    /// The event by which the runs have diverged at the latest, or `None` if only the final hash
+    /// differs.
     pub by: Option<Seq>,
-    /// The time of the last event that is certainly equal, or `None` if there is none or it is no longer retained.
+    /// The time of the last event that is certainly equal, or `None` if there is none or it is no
+    /// longer retained.
     pub until: Option<Time>,
 }
 
@@ -88,7 +94,8 @@ impl fmt::Display for Departure {
     }
 }
 
-/// The intermediate hashes of a branch. They are few and evenly spaced, and their positions depend only on the number of events.
+/// The intermediate hashes of a branch. They are few and evenly spaced, and their positions depend
+/// only on the number of events.
 #[derive(Clone, Debug)]
 pub(super) struct Marks {
     marks: Vec<Mark>,
@@ -127,7 +134,8 @@ impl Marks {
 }
 
 impl Session {
-    /// Returns the branches as plain data. If there is only one, its simulated extent is omitted, so it is replayed only to the current time.
+    /// Returns the branches as plain data. If there is only one, its simulated extent is omitted,
+    /// so it is replayed only to the current time.
     pub fn tree(&self) -> Tree {
         let is_single_branch = self.branches.len() == 1;
         let index_of = |id: BranchId| self.index_of(id).unwrap_or(0);
@@ -152,7 +160,8 @@ impl Session {
         Self::with_tree(scenario, Tree::single_branch(inputs), Time::ZERO)
     }
 
-    /// Recreates a shared run: a session with the branches of `tree`, at time `at` of the current branch.
+    /// Recreates a shared run: a session with the branches of `tree`, at time `at` of the current
+    /// branch.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, or if reaching `at` takes too many steps.
@@ -214,7 +223,8 @@ impl Session {
         self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
     }
 
-    /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This run must have been simulated as far as the shared one.
+    /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This
+    /// run must have been simulated as far as the shared one.
     pub fn find_divergence(&self, shared: &[Mark]) -> Departure {
         let local_marks = self.branches[self.current].marks();
         let mut divergence = Departure { equal: 0, by: None, until: None };

@@ -73,7 +73,8 @@ impl Spans {
                 self.end(node, task, event.at, Outcome::Blocked);
                 self.block(task, node, attempt, until, event);
             }
-            // The task is back at the dispatcher, so a failure of the node no longer affects its I/O.
+            // The task is back at the dispatcher, so a failure of the node no longer affects its
+            // I/O.
             EventKind::TaskRequeued { task, reason: RequeueReason::Blocked, .. } => {
                 self.io.retain(|index| self.bars[*index].task != task);
             }

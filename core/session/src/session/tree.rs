@@ -1,4 +1,5 @@
-//! The branches of a session. An input in the past creates a new branch, and the old one keeps its future.
+//! The branches of a session. An input in the past creates a new branch, and the old one keeps its
+//! future.
 
 use super::branch::{Branch, Snapshot};
 use super::history::UserAction;
@@ -9,13 +10,15 @@ use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 
-/// The maximum number of branches in a session. The oldest that is not the root, current or compared branch is evicted first.
+/// The maximum number of branches in a session. The oldest that is not the root, current or
+/// compared branch is evicted first.
 pub const BRANCHES_MAX: usize = 16;
 
 /// The maximum length of a branch's name, in characters.
 pub const NAME_MAX: usize = 60;
 
-/// The maximum length of a rejection message, in characters. A message may quote a name of any length.
+/// The maximum length of a rejection message, in characters. A message may quote a name of any
+/// length.
 const REASON_MAX: usize = 600;
 
 /// The ID of a branch, which is one history of the scenario under a sequence of inputs.
@@ -38,7 +41,9 @@ pub struct BranchView {
 }
 
 impl Session {
-    /// Applies `input` at the next microsecond, after all events of the current one. If the branch already has later events or inputs, this creates a new branch and switches to it. Returns the sequence number of the first resulting event.
+    /// Applies `input` at the next microsecond, after all events of the current one. If the branch
+    /// already has later events or inputs, this creates a new branch and switches to it. Returns
+    /// the sequence number of the first resulting event.
     ///
     /// # Errors
     /// Returns an error if the input is not possible now. The session is then unchanged.
@@ -63,7 +68,8 @@ impl Session {
         Ok(seq)
     }
 
-    /// Creates a branch at the current time and switches to it. It shares the history so far and has no later inputs.
+    /// Creates a branch at the current time and switches to it. It shares the history so far and
+    /// has no later inputs.
     pub fn fork(&mut self) -> BranchId {
         self.push_undo(UserAction::Opened);
         let now = self.now();
@@ -90,7 +96,8 @@ impl Session {
         self.branches.iter().map(view).collect()
     }
 
-    /// Switches to `branch`, at the current time or at the furthest time simulated there, whichever is earlier.
+    /// Switches to `branch`, at the current time or at the furthest time simulated there, whichever
+    /// is earlier.
     pub fn switch(&mut self, branch: BranchId) {
         let Some(index) = self.index_of(branch) else { return };
         if index == self.current {
@@ -123,7 +130,8 @@ impl Session {
         Ok(())
     }
 
-    /// Deletes `branch` and attaches its children to its parent. If it is the current branch, the session switches to the parent.
+    /// Deletes `branch` and attaches its children to its parent. If it is the current branch, the
+    /// session switches to the parent.
     ///
     /// # Errors
     /// Returns an error if the branch does not exist or is the root.
@@ -151,7 +159,8 @@ impl Session {
         self.replace_config(scenario.into())
     }
 
-    /// Replaces the scenario like [`Session::replace`], including the scenario keys added after 0.1.0.
+    /// Replaces the scenario like [`Session::replace`], including the scenario keys added after
+    /// 0.1.0.
     ///
     /// # Errors
     /// Returns an error if the configuration is invalid. The session is then unchanged.

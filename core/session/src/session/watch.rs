@@ -1,4 +1,5 @@
-//! Breakpoints: running until a condition holds or an event occurs, and stepping to the previous or next event.
+//! Breakpoints: running until a condition holds or an event occurs, and stepping to the previous or
+//! next event.
 
 use super::Session;
 use switchyard_base::clock::Time;
@@ -62,7 +63,8 @@ impl Watch {
 }
 
 impl Session {
-    /// Advances to `to` like [`Session::advance`], but stops right after a step in which a predicate of `watch` changes from false to true. Takes at most `steps` steps.
+    /// Advances to `to` like [`Session::advance`], but stops right after a step in which a
+    /// predicate of `watch` changes from false to true. Takes at most `steps` steps.
     pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> Advanced {
         let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
         for condition in &mut watch.conditions {
@@ -99,7 +101,8 @@ impl Session {
         let mut hit = None;
         for (index, condition) in watch.conditions.iter_mut().enumerate() {
             let holds = condition.predicate.holds(&self.snapshot.world, categories);
-            // A predicate on events triggers at every occurrence. A predicate on state triggers only when it becomes true.
+            // A predicate on events triggers at every occurrence. A predicate on state triggers
+            // only when it becomes true.
             let triggers =
                 holds && (!condition.held || condition.predicate.event_category().is_some());
             condition.held = holds;
@@ -122,7 +125,8 @@ impl Session {
         hit
     }
 
-    /// Returns the names that a predicate about this run may currently use: those in the scenario and those of added nodes.
+    /// Returns the names that a predicate about this run may currently use: those in the scenario
+    /// and those of added nodes.
     pub fn names(&self) -> Names<'_> {
         let view = self.view();
         let workers = view.workers.into_iter().map(|worker| worker.name);
@@ -157,7 +161,8 @@ impl Session {
 
     /// Returns the latest event of category `kind` that is strictly before the current time.
     pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
-        // Skip events at the current time, which include the most recently visited event and the rest of its step.
+        // Skip events at the current time, which include the most recently visited event and the
+        // rest of its step.
         let next = self.snapshot.world.next_seq();
         let mut past = self.trace().iter().rev().skip_while(|event| event.seq >= next);
         past.find(|event| kind.matches(event) && event.at < self.now()).map(|event| event.seq)

@@ -1,4 +1,5 @@
-//! Tests that every causal chain ends at the right origin, and that every cone (an event's causal past and future) agrees with the recorded causes.
+//! Tests that every causal chain ends at the right origin, and that every cone (an event's causal
+//! past and future) agrees with the recorded causes.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::Seq;
@@ -122,7 +123,8 @@ fn node_declared_dead_leads_back_to_its_crash() {
     }
 }
 
-/// Samples the events of runs that include message loss, partitions, pauses, containers and random faults.
+/// Samples the events of runs that include message loss, partitions, pauses, containers and random
+/// faults.
 #[test]
 fn every_chain_goes_back_and_ends_at_an_origin() {
     for key in [

@@ -1,4 +1,5 @@
-//! Tests of containers: start order, restarts, updates and drains, and their independence of leader changes.
+//! Tests of containers: start order, restarts, updates and drains, and their independence of leader
+//! changes.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -56,7 +57,9 @@ services:
 #[test]
 fn services_start_when_their_dependency_conditions_are_met() {
     let (world, trace) = run(STACK);
-    // The image of `db` is pulled in 3 s. It serves 4 s later, which the health check at that time detects. `seed` takes 3 s from the start of `db`. The images of `api` and `web` are pulled in 2 s and 1 s.
+    // The image of `db` is pulled in 3 s. It serves 4 s later, which the health check at that time
+    // detects. `seed` takes 3 s from the start of `db`. The images of `api` and `web` are pulled in
+    // 2 s and 1 s.
     let starts = starts(&world, &trace);
     let expected = [("api", 9.0), ("db", 3.0), ("seed", 3.0), ("web", 10.0)];
     assert_eq!(starts, expected.map(|(name, at)| (name.to_owned(), at)).into());
@@ -172,7 +175,8 @@ services:
   health: {interval: 5s, timeout: 2s, retries: 3}
   fails: {after: {fixed: 21s}, how: hang, times: 1}
 ");
-    // The check at 5 s passes, and more follow every 5 s. The container hangs at 21 s, so the checks at 25, 32 and 39 s each time out after 2 s.
+    // The check at 5 s passes, and more follow every 5 s. The container hangs at 21 s, so the
+    // checks at 25, 32 and 39 s each time out after 2 s.
     assert_eq!(
         times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { .. })),
         [27.0, 34.0, 41.0]
@@ -208,7 +212,8 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
     assert_eq!(with_grace.view().services[0].time_to_ready, Some(20.0));
 }
 
-/// Runs a scenario and returns the first service's maximum number of containers and minimum number of ready ones from `from` seconds on, and the final view.
+/// Runs a scenario and returns the first service's maximum number of containers and minimum number
+/// of ready ones from `from` seconds on, and the final view.
 fn extremes(text: &str, from: f64) -> (u16, u16, View) {
     let mut world = World::new(&scenario(text)).unwrap();
     let mut max_containers = 0;
@@ -403,7 +408,8 @@ script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
     );
 }
 
-/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop them.
+/// A node that was only paused still has containers that now run elsewhere, and is ordered to stop
+/// them.
 #[test]
 fn resumed_node_stops_containers_that_moved_elsewhere() {
     let text = "
@@ -571,7 +577,8 @@ fn an_update_goes_on_when_its_leader_crashes() {
     }
 }
 
-/// Injects faults of every kind for 20 s. Once they are repaired, the cluster soon reaches the desired state.
+/// Injects faults of every kind for 20 s. Once they are repaired, the cluster soon reaches the
+/// desired state.
 #[test]
 fn containers_converge_to_the_desired_state_after_random_faults() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! Tests of the replicated control plane: no task is lost and none is done twice, however leaders fail.
+//! Tests of the replicated control plane: no task is lost and none is done twice, however leaders
+//! fail.
 
 use crate::world::{run, scenario};
 use std::collections::BTreeMap;
@@ -154,7 +155,8 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
     steps
 }
 
-/// Runs the workload under random faults, asserts that every task completes once, and returns counts of notable events. `extra_task_keys` is YAML that is added to the task source.
+/// Runs the workload under random faults, asserts that every task completes once, and returns
+/// counts of notable events. `extra_task_keys` is YAML that is added to the task source.
 fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
     let nodes = if seed.is_multiple_of(2) { 3 } else { 5 };
     let text = load(nodes, "")
@@ -232,7 +234,8 @@ fn tasks_with_io_are_not_lost_under_time_sharing_policies() {
     }
 }
 
-/// Uses a session as the web page does: crashes the leader by user input, rewinds, and replays the run from the exported scenario.
+/// Uses a session as the web page does: crashes the leader by user input, rewinds, and replays the
+/// run from the exported scenario.
 #[test]
 fn a_session_goes_back_over_an_election() {
     let mut session = Session::new(scenario(&load(3, ""))).unwrap();
@@ -286,7 +289,8 @@ fn events_stay_small() {
     assert!(size_of::<Event>() <= 96, "{}", size_of::<Event>());
 }
 
-/// Returns a scenario with 50 tasks per second and three control nodes, led by `n1`. The follower `down` crashes at 4 s.
+/// Returns a scenario with 50 tasks per second and three control nodes, led by `n1`. The follower
+/// `down` crashes at 4 s.
 fn with_crashed_follower(down: &str, seed: u64, latency: [u64; 2], until: u64) -> String {
     let [low, high] = latency;
     format!(
@@ -316,7 +320,8 @@ fn mean_wait_is_independent_of_which_follower_is_down() {
     assert!((waits[0] / waits[1] - 1.0).abs() < 0.1, "{waits:?}");
 }
 
-/// At worst, a worker's report times out after 500 ms, is resent to a node that redirects it to the leader, and is then recorded.
+/// At worst, a worker's report times out after 500 ms, is resent to a node that redirects it to the
+/// leader, and is then recorded.
 #[test]
 fn while_a_majority_is_up_no_report_is_recorded_late() {
     for seed in 0..4 {
@@ -348,7 +353,8 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
     }
 }
 
-/// Committing takes longer here than the gateway's timeout, so the gateway sometimes tries another node. It must not send later submissions to a node that is down.
+/// Committing takes longer here than the gateway's timeout, so the gateway sometimes tries another
+/// node. It must not send later submissions to a node that is down.
 #[test]
 fn the_gateway_does_not_go_on_asking_a_node_that_is_down() {
     let mean = |down| {

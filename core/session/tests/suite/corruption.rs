@@ -24,7 +24,8 @@ impl Run {
         Self::to_end(&builtin::scenario(key).unwrap().with(overrides).unwrap())
     }
 
-    /// Runs twenty tasks in four seconds on three control nodes that repair corruption, with the script `steps`. `n1` is the first leader.
+    /// Runs twenty tasks in four seconds on three control nodes that repair corruption, with the
+    /// script `steps`. `n1` is the first leader.
     fn scripted(params: &str, steps: &[&str]) -> Self {
         Self::to_end(&parse(&format!(
             "version: 1
@@ -112,7 +113,8 @@ fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     assert_eq!(run.view.tally.completed, 70);
 }
 
-/// Crashes and restarts all three nodes, corrupting the entry that is `offsets[i]` before the end of node i's log.
+/// Crashes and restarts all three nodes, corrupting the entry that is `offsets[i]` before the end
+/// of node i's log.
 fn all_damaged(offsets: [u32; 3]) -> Run {
     let steps = (1..).zip(offsets).flat_map(|(node, offset)| {
         [
@@ -200,7 +202,8 @@ fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them
     assert_eq!(outcome(&[("disks.results", "false")]), (0, 0, 2));
 }
 
-/// Returns a scenario with six seconds of random crashes, partitions and snapshots, plus `extra_faults` and `script`.
+/// Returns a scenario with six seconds of random crashes, partitions and snapshots, plus
+/// `extra_faults` and `script`.
 fn fault_scenario(seed: u64, checksums: &str, extra_faults: &str, script: &str) -> Scenario {
     let nodes = 3 + seed % 2 * 2;
     let snapshots = [10, 1_000][seed as usize / 2 % 2];

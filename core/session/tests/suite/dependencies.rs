@@ -1,4 +1,5 @@
-//! Tests of task dependencies: no task starts before its dependencies are completed, whichever node fails.
+//! Tests of task dependencies: no task starts before its dependencies are completed, whichever node
+//! fails.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -71,7 +72,8 @@ fn task_starts_when_its_last_dependency_completes() {
     }
 }
 
-/// Checks the states that the web page displays (blocked, runnable, running or completed) and the task's node.
+/// Checks the states that the web page displays (blocked, runnable, running or completed) and the
+/// task's node.
 #[test]
 fn graph_progress_reports_each_task_state_at_any_time() {
     let text = format!(
@@ -100,7 +102,8 @@ fn graph_progress_reports_each_task_state_at_any_time() {
 fn another_node_fetches_the_output_first() {
     let (world, trace) = run("nodes: [{count: 2}]\nnetwork: {bandwidth: 12}", DIAMOND);
     let times = times(&world, &trace);
-    // One of `left` and `right` runs on the same node as `fetch`. The other waits 0.5 s to transfer 6 units at 12 per second.
+    // One of `left` and `right` runs on the same node as `fetch`. The other waits 0.5 s to transfer
+    // 6 units at 12 per second.
     let mut ends = [times["left"].1 - 3.0, times["right"].1 - 2.0];
     ends.sort_by(f64::total_cmp);
     assert_eq!(ends, [1.0, 1.5]);

@@ -1,4 +1,5 @@
-//! Tests that every exercise is solvable but not by doing nothing, and that only solutions have valid completion codes.
+//! Tests that every exercise is solvable but not by doing nothing, and that only solutions have
+//! valid completion codes.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -93,7 +94,8 @@ fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
     let crash = |node: u8| custom.code(&inputs(&format!("[{{at: 2s, crash: n{node}}}]"))).ok();
     let codes: Vec<_> = (1..=5).filter_map(crash).collect();
     assert_eq!(codes.len(), 1, "only the leader's crash leads to an election");
-    // The name and link of this exercise are stored formats, and must stay valid in all later versions.
+    // The name and link of this exercise are stored formats, and must stay valid in all later
+    // versions.
     assert_eq!(custom.name(), "own-9757ac36d664");
     let equivalents = [
         "e1.eNotzkEKwjAQheGrhLeuBQU3ha68gjspEtIJCaYTyUypUnp3E3A588PH26FWXhhwK1aC0UAmkZ2p9OggjtiWmGv2sYieKJHTmLk1UgwPrKwxjVfB1GGx3_ZyTWp35Peq8lzsB8O5A_Fc844tEFfRZdaSU5-9j47EjObS2GbgvuX_DMExHT_M_DbA".to_owned(),

@@ -1,4 +1,5 @@
-//! Tests of kube-scheduler placement: where containers are placed, which are preempted, and that each decision has a funnel (its filter and score results).
+//! Tests of kube-scheduler placement: where containers are placed, which are preempted, and that
+//! each decision has a funnel (its filter and score results).
 
 use switchyard_algorithms::kube::{Filter, Outcome, Plugin, Reason};
 use switchyard_base::clock::Time;

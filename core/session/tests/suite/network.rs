@@ -1,4 +1,5 @@
-//! Tests of network faults and slow receivers. Faults work on every link between two sites, and all message buffers are bounded.
+//! Tests of network faults and slow receivers. Faults work on every link between two sites, and all
+//! message buffers are bounded.
 
 use crate::world::scenario;
 use std::collections::BTreeMap;
@@ -242,7 +243,8 @@ script:
             "nothing lost at {site:?}"
         );
     }
-    // Connections preserve order, so submissions reach the gateway in the order in which they were sent.
+    // Connections preserve order, so submissions reach the gateway in the order in which they were
+    // sent.
     let mut last = None;
     for event in trace.iter().filter(|event| event.site == Site::Gateway) {
         let EventKind::MessageDelivered { message, what: MessageKind::Submit } = event.kind else {

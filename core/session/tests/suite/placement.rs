@@ -1,4 +1,5 @@
-//! Tests of placement policies: no node is ever overcommitted, every task is eventually placed, and the policies differ as expected.
+//! Tests of placement policies: no node is ever overcommitted, every task is eventually placed, and
+//! the policies differ as expected.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
@@ -20,7 +21,8 @@ fn run(text: &str) -> (View, Trace) {
     (world.view(), trace)
 }
 
-/// Returns a scenario with tasks of three sizes, nodes that crash and restart, and a control plane that loses its leader.
+/// Returns a scenario with tasks of three sizes, nodes that crash and restart, and a control plane
+/// that loses its leader.
 fn busy_scenario(policy: &str, seed: u64) -> String {
     format!(
         "
@@ -96,7 +98,8 @@ fn decision_records_feasible_nodes_and_their_scores() {
     assert!(ruled_out > 10, "{seen} decisions, {ruled_out} nodes ruled out");
 }
 
-/// Runs `policy` and returns how many decisions reported a bound, and how many of those were proved optimal.
+/// Runs `policy` and returns how many decisions reported a bound, and how many of those were proved
+/// optimal.
 fn bounds(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
@@ -146,7 +149,8 @@ fn optimising_policies_report_a_bound_and_whether_it_is_reached() {
     assert!(proved < seen, "linear_relaxation: {proved} of {seen} proved");
 }
 
-/// Runs two small tasks and then a large one on two nodes. Each node has memory for two small tasks or one large one.
+/// Runs two small tasks and then a large one on two nodes. Each node has memory for two small tasks
+/// or one large one.
 fn run_fragmentation(policy: &str) -> View {
     run(&format!(
         "
@@ -178,7 +182,8 @@ fn packing_leaves_capacity_for_a_large_task_but_spreading_does_not() {
     }
 }
 
-/// Returns the makespan of a ten-task graph shaped like the one in Topcuoglu's figure, on a slow, a normal and a fast node, with data transfers.
+/// Returns the makespan of a ten-task graph shaped like the one in Topcuoglu's figure, on a slow, a
+/// normal and a fast node, with data transfers.
 fn graph_makespan(policy: &str) -> f64 {
     let view = run(&format!(
         "

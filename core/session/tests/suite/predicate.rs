@@ -1,4 +1,5 @@
-//! Tests of predicates about a run: parsing, error positions, and stopping a run at exactly the right event.
+//! Tests of predicates about a run: parsing, error positions, and stopping a run at exactly the
+//! right event.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;

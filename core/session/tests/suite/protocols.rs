@@ -1,4 +1,5 @@
-//! Tests of every consensus protocol in the simulator: their common guarantees, the invariants that injected mistakes violate, and their differences.
+//! Tests of every consensus protocol in the simulator: their common guarantees, the invariants that
+//! injected mistakes violate, and their differences.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family as _;
@@ -272,13 +273,15 @@ fn a_leader_that_is_cut_off_answers_only_stale_reads() {
 fn writes_that_are_answered_before_they_are_replicated_count_as_lost() {
     let cut = "{at: 1s, partition: [[leader], [others]]}";
     assert_eq!(probe_metrics("primary_backup", cut).lost, 0);
-    // One write is lost for every 10 ms that remain of a 136 ms lease, which is renewed every 37 ms.
+    // One write is lost for every 10 ms that remain of a 136 ms lease, which is renewed every 37
+    // ms.
     assert!(
         (9..=14).contains(&probe_metrics("{primary_backup: {mistake: answer_first}}", cut).lost)
     );
 }
 
-/// A node that is a majority by itself commits before its disk write finishes. No other site has seen the commit by then.
+/// A node that is a majority by itself commits before its disk write finishes. No other site has
+/// seen the commit by then.
 #[test]
 fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
     for control in [

@@ -1,4 +1,5 @@
-//! Tests of races: every lane (compared setting) has the same tasks and behaves as if it ran alone, and lanes rank as theory predicts.
+//! Tests of races: every lane (compared setting) has the same tasks and behaves as if it ran alone,
+//! and lanes rank as theory predicts.
 //!
 //! A failure shows the scenario; paste it into a file and `switchyard race` it.
 
@@ -87,7 +88,8 @@ fn sample_policies() -> Vec<Vec<Setting>> {
 
 #[test]
 fn every_lane_is_as_if_it_ran_alone() {
-    // These scenarios are cut off at their end time, finish before it, or have none, in which case lanes end at different times.
+    // These scenarios are cut off at their end time, finish before it, or have none, in which case
+    // lanes end at different times.
     let truncated =
         |key: &str| Scenario { until: Some(Time(12_000_000)), ..builtin::scenario(key).unwrap() };
     let with_few_tasks = |key: &str| {
@@ -167,7 +169,8 @@ fn paired_comparison_shows_the_convoy_effect() {
     assert_eq!(best("utilisation"), Some(false));
 }
 
-/// An input that replaces a policy is replayed in every lane, unless that policy is the one under comparison.
+/// An input that replaces a policy is replayed in every lane, unless that policy is the one under
+/// comparison.
 #[test]
 fn policy_change_input_does_not_override_the_raced_policy() {
     let base = builtin::scenario("shortest-remaining-time").unwrap();
@@ -251,7 +254,8 @@ workload:
         let mut world =
             World::new(&switchyard_session::race::at_load(&scenario, rho).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
-        // The work done, over what could have been done: utilisation with each node counted by its speed.
+        // The work done, over what could have been done: utilisation with each node counted by its
+        // speed.
         let view = world.view();
         let done: f64 = view.workers.iter().map(|worker| worker.utilisation * worker.speed).sum();
         assert!((done / 4.0 / rho - 1.0).abs() < 0.05, "{rho}: {}", done / 4.0);
@@ -274,7 +278,8 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
     assert_eq!(crossings.len(), 1);
     assert!(crossings[0].clear, "{crossings:?}");
     assert!((0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
-    // Common random numbers: the arrivals of the first lane have the load that was asked for, in all lanes alike.
+    // Common random numbers: the arrivals of the first lane have the load that was asked for, in
+    // all lanes alike.
     let again = Sweep::new(&scenario, &settings, vec![0.5], 4).map(|mut sweep| {
         while !sweep.advance(u64::MAX).unwrap() {}
         sweep.curves().points[0].clone()
@@ -313,7 +318,8 @@ fn one_worker() -> impl Strategy<Value = String> {
     })
 }
 
-/// Generates a small scenario with random and listed tasks, deadlines, tenants, latency and loss, and optionally random faults and a replicated control plane.
+/// Generates a small scenario with random and listed tasks, deadlines, tenants, latency and loss,
+/// and optionally random faults and a replicated control plane.
 fn any_system() -> impl Strategy<Value = String> {
     let control = prop_oneof![Just(""), Just("control: {raft: {nodes: 3}}\n")];
     let queue_limit = prop_oneof![
@@ -344,7 +350,9 @@ script: [{{at: 5s, submit: {{class: listed, count: 5, work: 200ms}}}}]
 proptest! {
     #![proptest_config(Config { cases: 60, failure_persistence: None, rng_seed: RngSeed::Fixed(4), ..Config::default() })]
 
-    /// Schrage (1968) proves the first inequality. The second holds because the k-th departure under FCFS is never sooner than under SJF, as both servers have done the same work at any time.
+    /// Schrage (1968) proves the first inequality. The second holds because the k-th departure
+    /// under FCFS is never sooner than under SJF, as both servers have done the same work at any
+    /// time.
     #[test]
     fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in one_worker()) {
         let scenario = Scenario::parse(&text).unwrap();
@@ -370,7 +378,8 @@ proptest! {
         prop_assert_eq!(fingerprints(&changed), fingerprints(&plain));
     }
 
-    /// The policy that a lane sets is still in force at the end, whatever the inputs replace. Inputs do apply to policies in which the lanes do not differ, or which a lane does not set.
+    /// The policy that a lane sets is still in force at the end, whatever the inputs replace.
+    /// Inputs do apply to policies in which the lanes do not differ, or which a lane does not set.
     #[test]
     fn a_lane_runs_under_the_policies_that_it_sets(
         lanes in proptest::collection::vec((0..Queue::TABLE.len(), 0..Balance::TABLE.len()), 2..5),

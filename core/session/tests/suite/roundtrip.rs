@@ -1,4 +1,5 @@
-//! Tests that any scenario survives a round trip through YAML, JSON and a link, and that damaged links give clear errors.
+//! Tests that any scenario survives a round trip through YAML, JSON and a link, and that damaged
+//! links give clear errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -19,7 +20,8 @@ use switchyard_session::builtin;
 use switchyard_session::link::{self, Link};
 use switchyard_session::session::{Mark, Session, SharedBranch, Tree};
 
-/// Generates durations of up to 30 years. Beyond about 60, seconds as an `f64` no longer resolve microseconds.
+/// Generates durations of up to 30 years. Beyond about 60, seconds as an `f64` no longer resolve
+/// microseconds.
 fn duration() -> impl Strategy<Value = Duration> {
     prop_oneof![0..10_000_000_u64, 0..=LONGEST / 9].prop_map(Duration)
 }

@@ -40,7 +40,8 @@ const TIME_SHARING_POLICIES: [&str; 4] = [
     "processor_sharing",
 ];
 
-/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to the same time.
+/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to
+/// the same time.
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.

@@ -1,4 +1,5 @@
-//! Tests of a session's branches: any navigation gives the same state as a fresh run, undo restores the earlier state, and the divergence of two branches is found.
+//! Tests of a session's branches: any navigation gives the same state as a fresh run, undo restores
+//! the earlier state, and the divergence of two branches is found.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -40,7 +41,8 @@ fn state(session: &Session) -> State {
     }
 }
 
-/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to the same time.
+/// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to
+/// the same time.
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
@@ -289,7 +291,8 @@ fn children_of_a_deleted_branch_move_to_its_parent() {
     assert_same_as_fresh(&mut session, "after both came back");
 }
 
-/// Returns a session whose root branch is compared with one in which worker w1 crashes at 4 s, and that branch's ID.
+/// Returns a session whose root branch is compared with one in which worker w1 crashes at 4 s, and
+/// that branch's ID.
 fn diverged_session() -> (Session, BranchId) {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.seek(Time(9_000_000));

@@ -1,4 +1,5 @@
-//! Tests of the simulated world: textbook schedules, conservation laws, failures and exactly-once completion.
+//! Tests of the simulated world: textbook schedules, conservation laws, failures and exactly-once
+//! completion.
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -18,7 +19,8 @@ pub fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// Returns the bars of the Gantt chart as `(task, start, end)` in seconds. Adjacent bars of one task are merged.
+/// Returns the bars of the Gantt chart as `(task, start, end)` in seconds. Adjacent bars of one
+/// task are merged.
 fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
     let mut bars: Vec<(u32, u64, u64)> = Vec::new();
     let mut running = std::collections::BTreeMap::new();
@@ -43,7 +45,8 @@ fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
     bars
 }
 
-/// Returns a scenario with the jobs of Silberschatz's SRTF example, whose arrivals and lengths are (0, 8) (1, 4) (2, 9) (3, 5).
+/// Returns a scenario with the jobs of Silberschatz's SRTF example, whose arrivals and lengths are
+/// (0, 8) (1, 4) (2, 9) (3, 5).
 fn silberschatz(queue: &str, binding: &str) -> String {
     format!(
         "version: 1
@@ -83,7 +86,8 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
     for (queue, bars) in cases {
         for binding in ["early", "late"] {
             let (_, trace) = run(&silberschatz(queue, binding));
-            // Under round robin, the first job's slice ends at 4 s, and it queues behind those that arrived at 1, 2 and 3 s.
+            // Under round robin, the first job's slice ends at 4 s, and it queues behind those that
+            // arrived at 1, 2 and 3 s.
             let expected = bars.to_vec();
             assert_eq!(gantt(&trace), expected, "{queue} {binding}");
         }
@@ -146,8 +150,8 @@ const DISCIPLINES: [&str; 14] = [
     "{mlfq: {num_queues: 1, quantum: 1h, iobump: true}}",
 ];
 
-/// Little's law is exact in a finite run that starts and ends empty: the time average of the number in the system
-/// times the length of the run is the sum of the times in the system.
+/// Little's law is exact in a finite run that starts and ends empty: the time average of the number
+/// in the system times the length of the run is the sum of the times in the system.
 #[test]
 fn littles_law_holds_to_the_microsecond() {
     for queue in DISCIPLINES {
@@ -230,7 +234,8 @@ fn the_tasks_of_a_lost_node_are_done_elsewhere_exactly_once() {
     assert_eq!(world.tally().completed, 40);
 }
 
-/// A node that is only paused is declared dead. The tasks that it finishes later are refused, because they were reassigned.
+/// A node that is only paused is declared dead. The tasks that it finishes later are refused,
+/// because they were reassigned.
 #[test]
 fn node_wrongly_declared_dead_is_fenced() {
     let text = CRASH.replace("crash: w1", "pause: w1").replace("restart: w1", "resume: w1");
@@ -268,7 +273,8 @@ nodes: [{}]
 workload: [{tasks: [{work: 10s}]}]
 script: [{at: 2s, slow: {node: w1, factor: 0.5}}, {at: 6s, pause: w1}, {at: 9s, resume: w1}]
 ");
-    // 2 s at full speed, 4 s at half speed, 3 s of nothing, then the other 6 s of work at half speed.
+    // 2 s at full speed, 4 s at half speed, 3 s of nothing, then the other 6 s of work at half
+    // speed.
     assert_eq!(gantt(&trace), [(0, 0, 21)]);
 }
 
@@ -399,13 +405,15 @@ until: 30s
 workload: [{tasks: [{work: 5s, io: {every: 2s, length: 3s}}]}]
 script: [{at: 3s, crash: w1}]
 ");
-    // The crash is detected 3.1 to 3.4 s after the start. The task then starts over, with 5 s of work and two I/Os.
+    // The crash is detected 3.1 to 3.4 s after the start. The task then starts over, with 5 s of
+    // work and two I/Os.
     assert_eq!(world.tally().completed, 1);
     let turnaround = world.metrics().all.turnaround.mean;
     assert!((14.1..14.5).contains(&turnaround), "{turnaround}");
 }
 
-/// A job's container holds its requested processors exclusively while it runs, even if it requests all of them.
+/// A job's container holds its requested processors exclusively while it runs, even if it requests
+/// all of them.
 #[test]
 fn containers_leave_tasks_fewer_processors_to_share() {
     for (cpu, first, second) in [(1, 6_000_000, 6_000_000), (2, 8_000_000, 8_000_000)] {
@@ -510,7 +518,8 @@ workload:
     tasks: [{work: 5s}, {work: 5s}, {work: 5s}, {work: 9s, deadline: 16s}, {work: 1s}]
   - tasks: [{arrival: 19s, work: 9s}]
 ");
-    // Two tasks are on time, one ends at 15 s instead of 12 s, one is unfinished at 16 s, and one is rejected. The last has no deadline.
+    // Two tasks are on time, one ends at 15 s instead of 12 s, one is unfinished at 16 s, and one
+    // is rejected. The last has no deadline.
     assert_eq!(world.tally().rejected, 1);
     assert_eq!(world.metrics().missed, 3);
     assert_eq!(world.metrics().all.late, 1);
@@ -526,7 +535,8 @@ policies: {balance: greedy}
 workload: [{cpu: 2, tasks: [{work: 30m}]}]
 script: [{at: 30m, remove_node: large}]
 ");
-    // The small node costs 1 per processor-hour and is busy half the time. The large node is removed after half an hour.
+    // The small node costs 1 per processor-hour and is busy half the time. The large node is
+    // removed after half an hour.
     let metrics = world.metrics();
     assert_eq!(metrics.cost, 2.0 + 5.0);
     assert_eq!(metrics.cost_used, 1.0);
@@ -546,7 +556,8 @@ workload:
     assert_eq!(world.metrics().all.fairness, 25.0 / (3.0 * 9.0));
 }
 
-/// The time series agree with the overall metrics, and do not depend on the increments in which the run advances.
+/// The time series agree with the overall metrics, and do not depend on the increments in which the
+/// run advances.
 #[test]
 fn utilisation_and_latency_series_agree_with_the_overall_metrics() {
     let scenario = builtin::scenario("crash-and-recovery").unwrap();

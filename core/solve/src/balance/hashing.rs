@@ -66,7 +66,9 @@ fn picks(
     Ok(Answer::Record(vec![("picks", Answer::List(picks))]))
 }
 
-/// Computes `ring` and `picks` from `hash`, `hosts`, `minimum_ring_size`, `hashes`, and the optional `weights` and `maximum_ring_size`. The outputs pair each ring position and each hash with the index of its host.
+/// Computes `ring` and `picks` from `hash`, `hosts`, `minimum_ring_size`, `hashes`, and the
+/// optional `weights` and `maximum_ring_size`. The outputs pair each ring position and each hash
+/// with the index of its host.
 pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
@@ -118,7 +120,8 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("ring", Answer::List(points)), ("picks", Answer::List(picks))]))
 }
 
-/// Computes `table`, the host index for each of `M` slots, from `weights` and either `hosts` or `offset_skip`.
+/// Computes `table`, the host index for each of `M` slots, from `weights` and either `hosts` or
+/// `offset_skip`.
 pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
     let slots = case.integer("M", 2, SLOTS_MAX)? as u64;
     if !is_prime(slots) {

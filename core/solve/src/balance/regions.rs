@@ -29,7 +29,8 @@ pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Pr
     Ok(whole_numbers("traffic_percent", &loads(&healths)))
 }
 
-/// Computes the `traffic` of regions X and Y from `x_available_percent`. Their weights are 1 and 2, and Y is fully available.
+/// Computes the `traffic` of regions X and Y from `x_available_percent`. Their weights are 1 and 2,
+/// and Y is fully available.
 pub(in super::super) fn locality_weighted(case: &JsonInput) -> Result<Answer, Problem> {
     let available = read_percent(&case.field("x_available_percent", "a number from 0 to 100")?)?;
     let shares = [
@@ -56,7 +57,8 @@ fn whole_numbers(key: &'static str, values: &[u64]) -> Answer {
     )])
 }
 
-/// Computes `km`, the great-circle distance between `a` and `b` on a sphere of radius `R_km`, by the haversine formula.
+/// Computes `km`, the great-circle distance between `a` and `b` on a sphere of radius `R_km`, by
+/// the haversine formula.
 pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
     let a = read_coordinates(case, "a")?;
     let b = read_coordinates(case, "b")?;

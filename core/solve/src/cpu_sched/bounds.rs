@@ -1,4 +1,5 @@
-//! Size limits for CPU scheduling exercises, so that each is either solved quickly or rejected immediately.
+//! Size limits for CPU scheduling exercises, so that each is either solved quickly or rejected
+//! immediately.
 
 use super::Job;
 use super::timeshare::held_time;
@@ -84,7 +85,8 @@ fn scans_queue(policy: &QueuePolicy) -> bool {
     }
 }
 
-/// Returns the path of the parameter that sets the shortest slice of `policy`, and that slice (zero if there is none).
+/// Returns the path of the parameter that sets the shortest slice of `policy`, and that slice (zero
+/// if there is none).
 fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
     let values = policy.keyed_values();
     match policy.key() {
@@ -112,7 +114,8 @@ fn io(jobs: &[Job]) -> (u64, u64) {
     })
 }
 
-/// Checks that a lottery has a draw for every slice, and that scanning all tickets for each draw is affordable.
+/// Checks that a lottery has a draw for every slice, and that scanning all tickets for each draw is
+/// affordable.
 fn check_draws(
     case: &JsonInput,
     policy: &QueuePolicy,
@@ -132,7 +135,8 @@ fn check_draws(
     }
 }
 
-/// Limits the ticks and jobs of `least_laxity`, which scans its queue after every tick. Returns the number of ticks, or 0 for any other policy.
+/// Limits the ticks and jobs of `least_laxity`, which scans its queue after every tick. Returns the
+/// number of ticks, or 0 for any other policy.
 pub(super) fn check_slices(
     case: &JsonInput,
     policy: &QueuePolicy,

@@ -19,7 +19,8 @@ struct JobMetrics {
 pub(super) struct AnswerFormat {
     /// Whether to include the sum of weighted completion times.
     pub weighted: bool,
-    /// The number of queue levels, if the trace includes levels. `wait` and `slowdown` are then omitted.
+    /// The number of queue levels, if the trace includes levels. `wait` and `slowdown` are then
+    /// omitted.
     pub levels: Option<i64>,
     /// The factor by which simulated times exceed the case's times.
     pub time_scale: f64,
@@ -78,7 +79,8 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     Answer::Record(fields)
 }
 
-/// Computes a job's metrics from its first start, its finish and its time in I/O, all in ticks. I/O does not count as waiting.
+/// Computes a job's metrics from its first start, its finish and its time in I/O, all in ticks. I/O
+/// does not count as waiting.
 fn metrics_of(job: &Job, first_start: f64, finish: f64, io: f64) -> JobMetrics {
     let arrival = job.arrival.as_secs_f64();
     let length = job.length.as_secs_f64();

@@ -1,6 +1,9 @@
-//! Exercises on periodic tasks. Each task releases a job every period, from its offset until the horizon. The answer shows when each job runs and whether it meets its deadline.
+//! Exercises on periodic tasks. Each task releases a job every period, from its offset until the
+//! horizon. The answer shows when each job runs and whether it meets its deadline.
 //!
-//! Jobs keep running past their deadlines. Simultaneous releases are ordered by each task's previous release, and initially by task index. Tasks in the SimSo simulator wake up in the same order.
+//! Jobs keep running past their deadlines. Simultaneous releases are ordered by each task's
+//! previous release, and initially by task index. Tasks in the SimSo simulator wake up in the same
+//! order.
 
 use super::bounds::check_slices;
 use super::chart::{Bar, Chart};

@@ -1,6 +1,7 @@
 //! Compares the full simulator with the queue policies' single-worker test model, on random jobs.
 
-// `cfg(test)` does not cross crates, and a feature for this one file would compile every crate above `policies` twice.
+// `cfg(test)` does not cross crates, and a feature for this one file would compile every crate
+// above `policies` twice.
 #[path = "../../../policies/src/queue/one_worker.rs"]
 #[allow(dead_code)]
 mod one_worker;

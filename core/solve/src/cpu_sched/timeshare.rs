@@ -1,4 +1,5 @@
-//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer for lottery scheduling.
+//! Reads the parameters, tickets, weights and I/O of time-sharing exercises, and builds the answer
+//! for lottery scheduling.
 
 use super::chart::Chart;
 use super::{Job, one_or_many, read_positive_ticks, read_ticks, time_answer, with_params};
@@ -16,7 +17,8 @@ const SHARE_MAX: i64 = 1_000_000;
 /// The largest whole number that JSON holds exactly.
 const DRAW_MAX: i64 = 1 << 53;
 
-/// Reads a policy whose parameters are written differently in exercises and scenarios. Returns `None` for any other policy.
+/// Reads a policy whose parameters are written differently in exercises and scenarios. Returns
+/// `None` for any other policy.
 pub(super) fn read_timeshare_policy(
     key: &str,
     params: &JsonInput,
@@ -123,7 +125,8 @@ fn per_level<'a>(input: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>
     }
 }
 
-/// Reads the parameters of `feedback`. The quantum is a number, or text such as `1 at every level` or `2^i at level i`.
+/// Reads the parameters of `feedback`. The quantum is a number, or text such as `1 at every level`
+/// or `2^i at level i`.
 fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
     // `rule` only holds the textbook's description in prose.
     params.mark_read(&["rule"]);
@@ -152,7 +155,8 @@ fn with_growth(policy: QueuePolicy, quantum: Duration, growth: i64) -> QueuePoli
     policy.with("quantum", Value::Duration(quantum)).with("growth", Value::Integer(growth))
 }
 
-/// Parses `q`, `b^i` or `q*b^i`, ignoring trailing text. Returns the first quantum and the growth factor per level.
+/// Parses `q`, `b^i` or `q*b^i`, ignoring trailing text. Returns the first quantum and the growth
+/// factor per level.
 fn parse_quantum(text: &str) -> Option<(Duration, i64)> {
     let numbers = |text: &str| {
         let numbers =
@@ -224,7 +228,9 @@ pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     }
 }
 
-/// Returns the factor by which simulated times exceed the case's times. Under processor sharing, jobs finish between clock ticks, increasingly so with more jobs, so the resolution is raised a thousandfold if the times still fit.
+/// Returns the factor by which simulated times exceed the case's times. Under processor sharing,
+/// jobs finish between clock ticks, increasingly so with more jobs, so the resolution is raised a
+/// thousandfold if the times still fit.
 pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     const TIME_SCALE: u64 = 1_000;
     let last = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);

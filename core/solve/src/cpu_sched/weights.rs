@@ -4,7 +4,8 @@ use super::Job;
 use crate::Problem;
 use crate::json_input::JsonInput;
 
-/// A job's weight, both as written in the input and scaled to an integer by a factor common to all jobs.
+/// A job's weight, both as written in the input and scaled to an integer by a factor common to all
+/// jobs.
 #[derive(Clone, Copy)]
 pub(super) struct Weight {
     pub original: f64,

@@ -1,4 +1,7 @@
-//! Dominant resource fairness (DRF), computed task by task in exact arithmetic. For comparison it also computes two allocations for divisible ("fluid") tasks from Ghodsi et al. 2011, section 5: asset fairness, which equalises the users' sums of shares, and competitive equilibrium from equal incomes, which maximises the product of their allocations.
+//! Dominant resource fairness (DRF), computed task by task in exact arithmetic. For comparison it
+//! also computes two allocations for divisible ("fluid") tasks from Ghodsi et al. 2011, section 5:
+//! asset fairness, which equalises the users' sums of shares, and competitive equilibrium from
+//! equal incomes, which maximises the product of their allocations.
 
 use super::weights;
 use crate::Problem;
@@ -23,9 +26,12 @@ struct Users {
     steps: Vec<Fraction>,
 }
 
-/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks` from `capacity`, `demands` and `weights`. An unweighted case also gets the fluid allocations and, with two users, `schedule_in_paper_B_first`.
+/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks`
+/// from `capacity`, `demands` and `weights`. An unweighted case also gets the fluid allocations
+/// and, with two users, `schedule_in_paper_B_first`.
 ///
-/// The user with the smallest dominant share per weight starts its next task. A user whose next task does not fit drops out, and the others continue.
+/// The user with the smallest dominant share per weight starts its next task. A user whose next
+/// task does not fit drops out, and the others continue.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let users = read(case)?;
     let weighted = case.optional("weights")?.is_some();
@@ -70,7 +76,8 @@ fn order(picks: &[usize]) -> Answer {
     Answer::List(picks.iter().map(|pick| Answer::Number(*pick as f64)).collect())
 }
 
-/// Formats a fluid allocation. `None`, which means overflow or an unbounded allocation, becomes `null`.
+/// Formats a fluid allocation. `None`, which means overflow or an unbounded allocation, becomes
+/// `null`.
 fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
     tasks.map_or(Answer::Null, |tasks| Answer::List(tasks.iter().map(text).collect()))
 }
@@ -113,7 +120,8 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
 }
 
 impl Users {
-    /// Runs progressive filling and returns the user of each started task. The lowest `rank` wins ties.
+    /// Runs progressive filling and returns the user of each started task. The lowest `rank` wins
+    /// ties.
     fn fill(&self, case: &JsonInput, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
         let overflow = || case.problem("the numbers of this case have too many digits together");
         let mut remaining = self.capacity.clone();
@@ -141,7 +149,8 @@ impl Users {
         Ok(picks)
     }
 
-    /// Returns each user's fractional number of tasks under asset fairness: as many as fit while all users have the same sum of resource shares.
+    /// Returns each user's fractional number of tasks under asset fairness: as many as fit while
+    /// all users have the same sum of resource shares.
     fn equal_assets(&self) -> Option<Vec<Fraction>> {
         let assets = self.demands.iter().map(|demand| {
             let shares = demand.iter().zip(&self.capacity).filter(|(demand, _)| !demand.is_zero());
@@ -169,7 +178,9 @@ impl Users {
         tasks.iter().map(|tasks| tasks.checked_mul(&scale)).collect()
     }
 
-    /// Returns the fractional task counts of two users that maximise their product. The maximum is either the optimum for a single resource, if that is feasible, or a corner where two resources are exhausted.
+    /// Returns the fractional task counts of two users that maximise their product. The maximum is
+    /// either the optimum for a single resource, if that is feasible, or a corner where two
+    /// resources are exhausted.
     fn equal_incomes(&self) -> Option<Vec<Fraction>> {
         let [a, b] = &self.demands[..] else { return None };
         // Each resource constrains the task counts `x` and `y` by `a * x + b * y <= c`.

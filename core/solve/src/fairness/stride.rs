@@ -1,4 +1,5 @@
-//! Stride scheduling exercises: the order in which clients run, given their strides or tickets. The simulator's `stride` queue makes the decisions.
+//! Stride scheduling exercises: the order in which clients run, given their strides or tickets. The
+//! simulator's `stride` queue makes the decisions.
 
 use crate::Problem;
 use crate::answer::Answer;
@@ -11,14 +12,17 @@ use switchyard_policies::queue::{EnqueueReason, Item, QueuePolicy, RemainingWork
 /// The maximum number of clients. Each is named by one letter.
 const CLIENTS_MAX: usize = 26;
 
-/// The constant that is divided by tickets to get a stride. Every stride below its square root results exactly from some integer number of tickets.
+/// The constant that is divided by tickets to get a stride. Every stride below its square root
+/// results exactly from some integer number of tickets.
 const BIG: i64 = 4_000_000_000;
 const STRIDE_MAX: i64 = 60_000;
 
 /// The maximum number of scheduling decisions.
 const PICKS_MAX: i64 = 100_000;
 
-/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big` (default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass values are equal again.
+/// Computes `strides`, `order` and `passes_after` from either `strides`, or `tickets` and `big`
+/// (default 10000). Makes `picks` decisions if that is set, and otherwise runs until all pass
+/// values are equal again.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
     let picks = case

@@ -1,6 +1,11 @@
-//! Hadoop's `ComputeFairShares`: integer shares in proportion to weights, each between a minimum and a maximum.
+//! Hadoop's `ComputeFairShares`: integer shares in proportion to weights, each between a minimum
+//! and a maximum.
 //!
-//! A queue's share is weight × r, truncated and clamped to its minimum and maximum. The ratio r is doubled from 1 until the shares reach the total, and then bisected at most 25 times. If no r gives exactly the total, as for 10 over three equal queues, the smallest r found that exceeds it is used. A queue with weight 0 gets its minimum, a queue with maximum 0 gets nothing, and both are excluded from the search.
+//! A queue's share is weight × r, truncated and clamped to its minimum and maximum. The ratio r is
+//! doubled from 1 until the shares reach the total, and then bisected at most 25 times. If no r
+//! gives exactly the total, as for 10 over three equal queues, the smallest r found that exceeds it
+//! is used. A queue with weight 0 gets its minimum, a queue with maximum 0 gets nothing, and both
+//! are excluded from the search.
 
 use super::USERS_MAX;
 use crate::Problem;
@@ -35,7 +40,8 @@ impl Queue {
     }
 }
 
-/// Computes `shares` from `total` and `queues`. Each queue has `min`, `max` (null for none) and `weight`.
+/// Computes `shares` from `total` and `queues`. Each queue has `min`, `max` (null for none) and
+/// `weight`.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.integer("total", 0, AMOUNT_MAX)?;
     let queues = case.list("queues")?;

@@ -8,7 +8,8 @@ use switchyard_algorithms::kube::hpa::{self, Measured, Tolerance, Usage};
 
 const AMOUNT_MAX: i64 = 1 << 53;
 
-/// Computes the desired number of pods from `metric` and `current_replicas`. The other inputs depend on the metric:
+/// Computes the desired number of pods from `metric` and `current_replicas`. The other inputs
+/// depend on the metric:
 ///
 /// - `cpu utilization`: `target_percent` and `pods`.
 /// - `pods value`: `target` and `values`, one per pod (null for a pod without metrics).

@@ -9,7 +9,8 @@ use switchyard_algorithms::kube::{
     WhenUnsatisfiable,
 };
 
-/// Computes each node's score or filter status from `pod_labels`, `pod_terms`, `existing` (pods with labels and terms), `nodes` (with labels) and `hard_pod_affinity_weight`.
+/// Computes each node's score or filter status from `pod_labels`, `pod_terms`, `existing` (pods
+/// with labels and terms), `nodes` (with labels) and `hard_pod_affinity_weight`.
 pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {
@@ -58,7 +59,9 @@ fn pod(
     PodTemplate { namespace, labels, preferred_anti_affinity, ..base }
 }
 
-/// Evaluates topology spread `constraints`, given the existing `pods`. The score plugin scores `candidate_nodes` and also reads `other_nodes`. The filter plugin checks each of `nodes` and also needs `pod_labels` and `nodes_excluded_by_affinity`.
+/// Evaluates topology spread `constraints`, given the existing `pods`. The score plugin scores
+/// `candidate_nodes` and also reads `other_nodes`. The filter plugin checks each of `nodes` and
+/// also needs `pod_labels` and `nodes_excluded_by_affinity`.
 pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {
@@ -119,7 +122,8 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     })
 }
 
-/// Reads a constraint: `max_skew`, `topology`, `selector`, `min_domains`, and node policies with the values used in manifests.
+/// Reads a constraint: `max_skew`, `topology`, `selector`, `min_domains`, and node policies with
+/// the values used in manifests.
 fn constraint(
     input: &JsonInput,
     when_unsatisfiable: WhenUnsatisfiable,

@@ -169,7 +169,8 @@ fn kind(input: &JsonInput) -> Result<(bool, bool), Problem> {
     }
 }
 
-/// Reads the list `containers`, or else treats `input` as the requests of a single container. Empty requests give no container.
+/// Reads the list `containers`, or else treats `input` as the requests of a single container. Empty
+/// requests give no container.
 pub(super) fn containers(input: &JsonInput) -> Result<Vec<Container>, Problem> {
     let container = |requests| Container { requests, ..Container::default() };
     if let Some(containers) = input.optional("containers")? {

@@ -11,7 +11,8 @@ use switchyard_algorithms::kube::{
 /// The largest CPU capacity or request. JSON numbers are exact up to this value.
 const CPU_MAX: i64 = 1 << 53;
 
-/// Computes each node's score or filter status from `pod`, `nodes`, `existing`, the weighted `resources` and, for `RequestedToCapacityRatio`, `shape`.
+/// Computes each node's score or filter status from `pod`, `nodes`, `existing`, the weighted
+/// `resources` and, for `RequestedToCapacityRatio`, `shape`.
 ///
 /// Quantities given for a pod are those of its one container; a pod without any has no container.
 pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
@@ -66,7 +67,8 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
     })
 }
 
-/// Computes `node` and the names of the `victims` (most important first) from `pod`, `node_capacity_cpu` and `nodes` with their pods. `node` is null if no node qualifies.
+/// Computes `node` and the names of the `victims` (most important first) from `pod`,
+/// `node_capacity_cpu` and `nodes` with their pods. `node` is null if no node qualifies.
 pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("node_capacity_cpu", "a whole number")?.as_integer(0, CPU_MAX)?;
     let mut harness = SchedulerHarness::new(case, Profile::default())?;

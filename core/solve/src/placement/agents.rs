@@ -15,7 +15,9 @@ const TOTAL_VALUE_MAX: u128 = 1 << 50;
 const AGENTS_MAX: i64 = 100;
 const JOBS_MAX: i64 = 400;
 
-/// Computes `optimum_min` (the minimum cost) and `optimum_max` (the maximum profit), which are `null` if the jobs do not fit. The inputs are the counts `agents` and `jobs`, `profit_or_cost` and `consumption` (one list per agent), and `capacity`.
+/// Computes `optimum_min` (the minimum cost) and `optimum_max` (the maximum profit), which are
+/// `null` if the jobs do not fit. The inputs are the counts `agents` and `jobs`, `profit_or_cost`
+/// and `consumption` (one list per agent), and `capacity`.
 pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answer, Problem> {
     let agents = case.integer("agents", 1, AGENTS_MAX)? as usize;
     let jobs = case.integer("jobs", 0, JOBS_MAX)? as usize;

@@ -4,7 +4,8 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 
-/// The largest integer amount: 2⁵³, up to which all JSON parsers are exact. The sum of a thousand such amounts fits in 63 bits.
+/// The largest integer amount: 2⁵³, up to which all JSON parsers are exact. The sum of a thousand
+/// such amounts fits in 63 bits.
 const INTEGER_MAX: i64 = 1 << 53;
 
 /// The largest amount with decimals.

@@ -6,7 +6,8 @@ use super::super::json_input::JsonInput;
 use super::amount::AmountUnit;
 use switchyard_algorithms::optimize::{Budget, knapsack as search};
 
-/// Computes `optimum` and `selection` (1 for each chosen item, else 0) from `capacity`, `weights` and `profits`.
+/// Computes `optimum` and `selection` (1 for each chosen item, else 0) from `capacity`, `weights`
+/// and `profits`.
 pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let weights = super::numbers(case, "weights", super::ITEMS_MAX)?;

@@ -9,9 +9,11 @@ use switchyard_algorithms::optimize::linear::{
     self, Illconditioned, Program, Relation, Row, Sense,
 };
 
-/// Solves the linear program given by `sense` (`max` or `min`), `c`, `A_ub` and `b_ub`. The outputs are `optimum` (a number, `unbounded` or `infeasible`) and `x` (null if there is no optimum).
+/// Solves the linear program given by `sense` (`max` or `min`), `c`, `A_ub` and `b_ub`. The outputs
+/// are `optimum` (a number, `unbounded` or `infeasible`) and `x` (null if there is no optimum).
 ///
-/// `bounds` is `x>=0` (the default), one `[low, high]` pair for all variables, or a list with a pair for each. Null means unbounded. `A_eq` and `b_eq` may add equalities.
+/// `bounds` is `x>=0` (the default), one `[low, high]` pair for all variables, or a list with a
+/// pair for each. Null means unbounded. `A_eq` and `b_eq` may add equalities.
 pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Problem> {
     let sense = case.field("sense", "max or min")?;
     let sense = match sense.as_text()? {

@@ -13,7 +13,8 @@ use switchyard_algorithms::optimize::{Budget, bin_packing, vector_packing};
 /// The maximum number of resources per item.
 const RESOURCES_MAX: usize = 8;
 
-/// Computes `optimum` (the fewest bins found), `proved` and `heuristics` from `capacity` and `items`.
+/// Computes `optimum` (the fewest bins found), `proved` and `heuristics` from `capacity` and
+/// `items`.
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let inputs = numbers(case, "items", ITEMS_MAX)?;
@@ -45,7 +46,8 @@ pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Probl
     ]))
 }
 
-/// Computes `optimum`, `assignment` (each item's bin) and `heuristics` from `capacity` and `items`, which have one number per resource.
+/// Computes `optimum`, `assignment` (each item's bin) and `heuristics` from `capacity` and `items`,
+/// which have one number per resource.
 pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = numbers(case, "capacity", RESOURCES_MAX)?;
     if capacity.is_empty() {
@@ -114,7 +116,9 @@ fn too_large(item: &JsonInput) -> Problem {
     item.problem("this item is larger than a bin")
 }
 
-/// Computes `min_cost`, `feasible` and `assignment` (each item's node) from `nodes` (`cpu`, `mem`, `cost`), `items` (`cpu`, `mem`) and `anti_affinity_pairs`. The cost and the assignment are null if the case is infeasible.
+/// Computes `min_cost`, `feasible` and `assignment` (each item's node) from `nodes` (`cpu`, `mem`,
+/// `cost`), `items` (`cpu`, `mem`) and `anti_affinity_pairs`. The cost and the assignment are null
+/// if the case is infeasible.
 pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answer, Problem> {
     let node_inputs = list(case, "nodes", min_cost::NODES_MAX)?;
     let item_inputs = list(case, "items", min_cost::ITEMS_MAX)?;

@@ -1,4 +1,5 @@
-//! The exercise `multi_paxos/vectors`: one Multi-Paxos server starts in the state `given` and handles the events in `when`.
+//! The exercise `multi_paxos/vectors`: one Multi-Paxos server starts in the state `given` and
+//! handles the events in `when`.
 
 use super::paxos::proposal;
 use super::{

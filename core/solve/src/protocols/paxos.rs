@@ -1,4 +1,5 @@
-//! The exercise `paxos/vectors`: one server of single-decree Paxos starts in the state `given` and handles the events in `when`.
+//! The exercise `paxos/vectors`: one server of single-decree Paxos starts in the state `given` and
+//! handles the events in `when`.
 
 use super::{Answer, JsonInput, ReadResult, ServerNumbers, answer};
 use serde_json::{Value, json};

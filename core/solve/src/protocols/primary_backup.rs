@@ -1,6 +1,9 @@
-//! The exercises `primary_backup/vectors` (one server handles events) and `primary_backup/lease` (lease overlap under clock drift).
+//! The exercises `primary_backup/vectors` (one server handles events) and `primary_backup/lease`
+//! (lease overlap under clock drift).
 //!
-//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry timers and fires them as `now` advances. One millisecond of a case is one tick of a [`Duration`].
+//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry
+//! timers and fires them as `now` advances. One millisecond of a case is one tick of a
+//! [`Duration`].
 
 use super::{
     Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands,
@@ -177,7 +180,8 @@ impl Host {
 
     fn step(&mut self, event: &JsonInput) -> ReadResult<()> {
         let kind = event.text("type")?;
-        // A case may omit the ping that a `View` reply answers. A reply older than the current lease does not extend it.
+        // A case may omit the ping that a `View` reply answers. A reply older than the current
+        // lease does not extend it.
         if kind == "View" {
             let sent = event.count("sent")?;
             let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted_ping));

@@ -1,4 +1,6 @@
-//! The exercise `consensus/scripts`. A script specifies which servers take part in each election and which ones each command reaches. The answer lists the election results and the committed commands.
+//! The exercise `consensus/scripts`. A script specifies which servers take part in each election
+//! and which ones each command reaches. The answer lists the election results and the committed
+//! commands.
 
 use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer};
 use serde_json::json;
@@ -51,7 +53,8 @@ impl<P: Protocol<Command = String>> Cluster<P> {
         }
     }
 
-    /// Campaigns until server `id` leads, or fails although no participant had a later term. Returns whether it leads.
+    /// Campaigns until server `id` leads, or fails although no participant had a later term.
+    /// Returns whether it leads.
     fn lead(&mut self, id: ReplicaId, participants: ReplicaSet, resign: Resign<P>) -> bool {
         loop {
             let before = self.status(id);
@@ -69,7 +72,8 @@ impl<P: Protocol<Command = String>> Cluster<P> {
     }
 }
 
-/// A function that makes a leader step down so that it can campaign again. The flag is whether a later term has begun.
+/// A function that makes a leader step down so that it can campaign again. The flag is whether a
+/// later term has begun.
 type Resign<P> = fn(&mut Server<P>, bool);
 
 pub(crate) fn solve(case: &JsonInput) -> ReadResult<Answer> {

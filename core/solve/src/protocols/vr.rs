@@ -1,4 +1,5 @@
-//! The exercise `vr/vectors`, on Viewstamped Replication. As in a simulation, requests pass the client table before they reach the replica.
+//! The exercise `vr/vectors`, on Viewstamped Replication. As in a simulation, requests pass the
+//! client table before they reach the replica.
 
 use super::{
     Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry,
@@ -22,7 +23,8 @@ struct Clients {
 }
 
 impl Clients {
-    /// Returns the `Stamp` that identifies a request, and whether the request is newer than the client's last. Requests count from 0, serials from 1.
+    /// Returns the `Stamp` that identifies a request, and whether the request is newer than the
+    /// client's last. Requests count from 0, serials from 1.
     fn stamp(&mut self, client: &str, request: u64) -> (Stamp, bool) {
         let index =
             self.latest.iter().position(|(name, _)| name == client).unwrap_or(self.latest.len());
@@ -83,7 +85,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     })))
 }
 
-/// The offset added to a case's nonces. A replica's nonce counts its starts, so it is at least 2 after a restart.
+/// The offset added to a case's nonces. A replica's nonce counts its starts, so it is at least 2
+/// after a restart.
 const NONCE_OFFSET: u64 = 2;
 
 /// Applies `event` and returns the responses to clients.

@@ -1,4 +1,5 @@
-//! The exercises `zab/vectors` and `zab/election`, on ZooKeeper's atomic broadcast. A transaction's command is its zxid, as JSON.
+//! The exercises `zab/vectors` and `zab/election`, on ZooKeeper's atomic broadcast. A transaction's
+//! command is its zxid, as JSON.
 
 use super::script::Cluster;
 use super::{
@@ -42,7 +43,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         commit,
         servers.read_replica_set(&initial, "followers")?,
     );
-    // A case's `AckNewLeader` does not identify a history, so assume the one last sent to that follower.
+    // A case's `AckNewLeader` does not identify a history, so assume the one last sent to that
+    // follower.
     let mut offered = vec![Index::ZERO; servers.0.len()];
     for event in case.events("when")? {
         match event.text("type")? {
@@ -51,7 +53,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
                 server.propose(&pair(next).to_string(), Stamp::default());
             }
             "LeaderTimeout" => server.fire(Timer::Failure),
-            // Fire twice, because the first quorum check may still count followers heard from in earlier events.
+            // Fire twice, because the first quorum check may still count followers heard from in
+            // earlier events.
             "FollowersTimeout" => server
                 .step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
             "Restart" => server.restart(),
@@ -159,7 +162,8 @@ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>>
     })
 }
 
-/// Converts `message` to the format of cases. `delivered` holds the entries that the step committed.
+/// Converts `message` to the format of cases. `delivered` holds the entries that the step
+/// committed.
 fn message_json<'a>(
     message: &Message<String, ()>,
     delivered: impl Iterator<Item = &'a Entry<String>>,

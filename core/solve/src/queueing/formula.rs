@@ -1,4 +1,6 @@
-//! Queueing formulas from Kleinrock, *Queueing Systems* (1975), and Harchol-Balter, *Performance Modeling and Design of Computer Systems* (2013). The caller ensures that the load is below 1 where required.
+//! Queueing formulas from Kleinrock, *Queueing Systems* (1975), and Harchol-Balter, *Performance
+//! Modeling and Design of Computer Systems* (2013). The caller ensures that the load is below 1
+//! where required.
 
 use super::service::ServiceDistribution;
 use super::{Class, ServiceOrder};
@@ -23,7 +25,8 @@ pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
     ])
 }
 
-/// Returns the metrics of M/M/c: Erlang B by recursion over the servers, Erlang C = B / (1 − ρ(1 − B)), and Wq = C / (cμ − λ).
+/// Returns the metrics of M/M/c: Erlang B by recursion over the servers, Erlang C = B / (1 − ρ(1 −
+/// B)), and Wq = C / (cμ − λ).
 pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
     let offered = arrival_rate / service_rate;
     let load = offered / servers as f64;
@@ -42,7 +45,8 @@ pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -
     ])
 }
 
-/// Returns the metrics of M/M/1/K. The probabilities of states 0..=K have the ratio 1 : ρ : ρ² ..., and are summed from the largest to avoid overflow.
+/// Returns the metrics of M/M/1/K. The probabilities of states 0..=K have the ratio 1 : ρ : ρ² ...,
+/// and are summed from the largest to avoid overflow.
 pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> Answer {
     let load = arrival_rate / service_rate;
     let ratio = load.min(1.0 / load);
@@ -110,9 +114,10 @@ pub(super) fn general(
 
 /// Returns the mean time in the system under shortest remaining processing time (SRPT).
 ///
-/// Schrage and Miller (1966). With ρ(x) the load of jobs up to size x, a job of size x waits
-/// λ(∫₀ˣ t² f(t) dt + x² (1 − F(x))) / 2(1 − ρ(x))² and then takes ∫₀ˣ dt / (1 − ρ(t)). The mean of the latter over all
-/// sizes is ∫ (1 − F(t)) / (1 − ρ(t)) dt. Jobs of equal size are served first come, first served.
+/// Schrage and Miller (1966). With ρ(x) the load of jobs up to size x, a job of size x waits λ(∫₀ˣ
+/// t² f(t) dt + x² (1 − F(x))) / 2(1 − ρ(x))² and then takes ∫₀ˣ dt / (1 − ρ(t)). The mean of the
+/// latter over all sizes is ∫ (1 − F(t)) / (1 − ρ(t)) dt. Jobs of equal size are served first come,
+/// first served.
 fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
     if let ServiceDistribution::Deterministic { mean } = *service {
         return mean + arrival_rate * mean * mean / (2.0 * (1.0 - arrival_rate * mean));
@@ -127,7 +132,8 @@ fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
     wait + residence
 }
 
-/// Returns the mean time in the system under shortest job first. A job of size x waits λ E[S²] / 2(1 − ρ(x))² (Phipps 1956).
+/// Returns the mean time in the system under shortest job first. A job of size x waits λ E[S²] /
+/// 2(1 − ρ(x))² (Phipps 1956).
 fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
     let second_moment = service.second_moment()?;
     if let ServiceDistribution::Deterministic { mean } = *service {
@@ -140,7 +146,10 @@ fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64,
     Ok(service.mean() + wait)
 }
 
-/// Returns the metrics of priority classes (Cobham 1954). Let s be the load of a class and all higher ones, and s' that of the higher ones alone. Without preemption, Wq = Σ λE[S²]/2 / ((1 − s')(1 − s)), summed over all classes. With preemption, the sum covers the class and the higher ones, and the service itself takes E[S] / (1 − s').
+/// Returns the metrics of priority classes (Cobham 1954). Let s be the load of a class and all
+/// higher ones, and s' that of the higher ones alone. Without preemption, Wq = Σ λE[S²]/2 / ((1 −
+/// s')(1 − s)), summed over all classes. With preemption, the sum covers the class and the higher
+/// ones, and the service itself takes E[S] / (1 − s').
 pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result<Answer, String> {
     let mut residual = Vec::new();
     for class in classes {
@@ -161,7 +170,8 @@ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result
     Ok(class_metrics(load, &times))
 }
 
-/// Builds the answer from each class's `(W, Wq)`: the load, named fields for the highest and lowest class, and lists for all classes.
+/// Builds the answer from each class's `(W, Wq)`: the load, named fields for the highest and lowest
+/// class, and lists for all classes.
 pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
     let highest = times[0];
     let lowest = times[times.len() - 1];

@@ -1,4 +1,5 @@
-//! Service time distributions for the queueing formulas: moments, partial moments, and integrals over all job sizes.
+//! Service time distributions for the queueing formulas: moments, partial moments, and integrals
+//! over all job sizes.
 
 use crate::Problem;
 use crate::json_input::{JsonInput, quote_truncated};
@@ -7,7 +8,8 @@ use std::f64::consts::{FRAC_PI_2, SQRT_2, TAU};
 /// The maximum number of phases of an Erlang distribution.
 const PHASES_MAX: i64 = 1_000;
 
-/// The number of steps of the double exponential quadrature. They cover `-SPAN..=SPAN` before the change of variable.
+/// The number of steps of the double exponential quadrature. They cover `-SPAN..=SPAN` before the
+/// change of variable.
 const STEPS: i32 = 4_000;
 const SPAN: f64 = 6.0;
 
@@ -42,7 +44,8 @@ pub(super) enum ServiceDistribution {
         scale: f64,
         shape: f64,
     },
-    /// A Pareto distribution truncated at both ends and renormalised (Harchol-Balter, section 20.4).
+    /// A Pareto distribution truncated at both ends and renormalised (Harchol-Balter, section
+    /// 20.4).
     BoundedPareto {
         low: f64,
         high: f64,
@@ -228,7 +231,8 @@ impl ServiceDistribution {
             Self::Lognormal { mean, sigma } => {
                 mean * mean * libm::exp(sigma * sigma) * normal_cdf(self.standardised(x, 2.0))
             }
-            // A shape of 2 is a special case. The general formula also holds below 2, where both factors are negative.
+            // A shape of 2 is a special case. The general formula also holds below 2, where both
+            // factors are negative.
             Self::Pareto { scale, shape: 2.0 } => 2.0 * scale * scale * libm::log(x / scale),
             Self::Pareto { scale, shape } => {
                 scale * scale * shape / (shape - 2.0) * (1.0 - libm::pow(scale / x, shape - 2.0))
@@ -247,7 +251,9 @@ impl ServiceDistribution {
         }
     }
 
-    /// Integrates `f` over all job sizes by the double exponential rule of Takahasi and Mori (1974), whose points cluster at both ends. The points for lognormal and Erlang distributions are centred on the mean, so that a narrow peak is not missed.
+    /// Integrates `f` over all job sizes by the double exponential rule of Takahasi and Mori
+    /// (1974), whose points cluster at both ends. The points for lognormal and Erlang distributions
+    /// are centred on the mean, so that a narrow peak is not missed.
     pub fn integrate(&self, f: impl Fn(f64) -> f64) -> f64 {
         let step = 2.0 * SPAN / f64::from(STEPS);
         let point = |index: i32| {
@@ -292,7 +298,8 @@ impl ServiceDistribution {
         }
     }
 
-    /// Returns the spread of the sizes around their mean on a natural logarithmic scale, or 1 if they spread down to 0.
+    /// Returns the spread of the sizes around their mean on a natural logarithmic scale, or 1 if
+    /// they spread down to 0.
     fn width(&self) -> f64 {
         match *self {
             Self::Lognormal { sigma, .. } => sigma.min(1.0),
@@ -313,7 +320,8 @@ fn read_uniform(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
     }
 }
 
-/// Reads a bounded Pareto distribution. It also accepts the textbook names for the bounds (`k` or `L`, `p` or `H`) and the shape (`alpha`).
+/// Reads a bounded Pareto distribution. It also accepts the textbook names for the bounds (`k` or
+/// `L`, `p` or `H`) and the shape (`alpha`).
 fn read_bounded_pareto(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
     let read_aliased = |names: &[&'static str]| {
         let name = names.iter().find(|name| input.value().get(name).is_some()).unwrap_or(&names[0]);
@@ -336,7 +344,9 @@ fn bounded_share(low: f64, high: f64, shape: f64) -> f64 {
     -libm::expm1(shape * libm::log(low / high))
 }
 
-/// Returns ∫ tⁿ f(t) dt from `low` to `x` for a bounded Pareto distribution, where n is `order`: α lowⁿ / `bounded_share` · ((x / low)ⁿ⁻ᵅ − 1) / (n − α). If n = α, the last factor becomes ln(x / low).
+/// Returns ∫ tⁿ f(t) dt from `low` to `x` for a bounded Pareto distribution, where n is `order`: α
+/// lowⁿ / `bounded_share` · ((x / low)ⁿ⁻ᵅ − 1) / (n − α). If n = α, the last factor becomes ln(x /
+/// low).
 fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
     let power = order - shape;
     let span = libm::log(x / low);
@@ -370,7 +380,9 @@ fn poisson(mean: f64, count: i64) -> f64 {
     libm::exp(count as f64 * libm::log(mean) - mean - libm::lgamma(count as f64 + 1.0))
 }
 
-/// Returns the probability that the sum of `phases` exponentials of mean 1 is at most `x`. That equals the probability that a Poisson variable of mean `x` is at least `phases`. The smaller tail is summed.
+/// Returns the probability that the sum of `phases` exponentials of mean 1 is at most `x`. That
+/// equals the probability that a Poisson variable of mean `x` is at least `phases`. The smaller
+/// tail is summed.
 fn erlang_cdf(phases: i64, x: f64) -> f64 {
     if x > phases as f64 {
         return 1.0 - (0..phases).map(|count| poisson(x, count)).sum::<f64>();

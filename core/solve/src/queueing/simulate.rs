@@ -1,6 +1,8 @@
-//! Measures a queueing station's metrics by simulation. The first tenth of the jobs is discarded as warm-up.
+//! Measures a queueing station's metrics by simulation. The first tenth of the jobs is discarded as
+//! warm-up.
 //!
-//! Time is scaled so that the mean job takes one second. The clock's microsecond resolution is then a millionth of a job.
+//! Time is scaled so that the mean job takes one second. The clock's microsecond resolution is then
+//! a millionth of a job.
 
 use super::formula::class_metrics;
 use super::service::ServiceDistribution;
@@ -100,7 +102,8 @@ struct Plan {
 }
 
 impl Plan {
-    /// Simulates `sources`, each an arrival rate and a service distribution. The first has the highest priority.
+    /// Simulates `sources`, each an arrival rate and a service distribution. The first has the
+    /// highest priority.
     fn run(
         &self,
         case: &JsonInput,
@@ -193,7 +196,8 @@ impl Plan {
         })
     }
 
-    /// Builds a source with an explicit task list, for a distribution that scenarios do not support.
+    /// Builds a source with an explicit task list, for a distribution that scenarios do not
+    /// support.
     fn listed_source(
         &self,
         class_index: usize,
@@ -241,7 +245,8 @@ impl Job {
     }
 }
 
-/// An event sink that records each job's arrival and end. It reports metrics in the case's time unit.
+/// An event sink that records each job's arrival and end. It reports metrics in the case's time
+/// unit.
 struct Meter {
     jobs: Vec<Job>,
     scale: f64,
@@ -284,7 +289,8 @@ impl Meter {
         self.mean(Job::wait) / self.scale
     }
 
-    /// Returns the mean ratio of time in the system to work, counting work as at least a microsecond.
+    /// Returns the mean ratio of time in the system to work, counting work as at least a
+    /// microsecond.
     fn slowdown(&self) -> f64 {
         self.mean(|job| job.time() / job.work.as_secs_f64().max(1e-6))
     }
@@ -305,7 +311,8 @@ impl Meter {
         self.mean(|job| f64::from(u8::from(job.wait() > 0.0)))
     }
 
-    /// Returns the mean time in the system and the mean wait of `class`, or zeros if it has no jobs.
+    /// Returns the mean time in the system and the mean wait of `class`, or zeros if it has no
+    /// jobs.
     fn class_means(&self, class: ClassId) -> (f64, f64) {
         let jobs: Vec<_> = self.jobs.iter().filter(|job| job.class == class).copied().collect();
         let part = Self { jobs, ..*self };

@@ -22,7 +22,8 @@ impl RaftHarness {
         let kind = event.text("type")?;
         match kind {
             "ElectionTimeout" => {
-                // The minimum election timeout has also passed, after which a leader abandons a leadership transfer (Ongaro's dissertation, section 3.10).
+                // The minimum election timeout has also passed, after which a leader abandons a
+                // leadership transfer (Ongaro's dissertation, section 3.10).
                 self.fire_if_set(Timer::Stickiness);
                 self.fire_if_set(Timer::Transfer);
                 self.on_timer(Timer::Election);
@@ -104,7 +105,8 @@ impl RaftHarness {
                 let term = term()?;
                 let granted = event.field("granted", "true or false")?.as_flag()?;
                 let pre_vote = flag("preVote")?.unwrap_or(false);
-                // An exercise may write a granted pre-vote with the voter's own term. The protocol names the next term.
+                // An exercise may write a granted pre-vote with the voter's own term. The protocol
+                // names the next term.
                 let has_current_term =
                     granted && pre_vote && term == self.server.view().current_term;
                 Message::RequestVoteReply {
@@ -126,7 +128,8 @@ impl RaftHarness {
                 round: 0,
             },
             "AppendEntriesReply" => {
-                // A leader ignores rejections from rounds before its last backtrack, so use the latest round.
+                // A leader ignores rejections from rounds before its last backtrack, so use the
+                // latest round.
                 let outcome = self.outcome(from, event)?;
                 let round = if matches!(outcome, Appended::Rejected { .. }) {
                     self.rounds[from.index()]
@@ -158,7 +161,8 @@ impl RaftHarness {
         })
     }
 
-    /// Reads the outcome of an `AppendEntriesReply`. A reply without an index refers to the last append.
+    /// Reads the outcome of an `AppendEntriesReply`. A reply without an index refers to the last
+    /// append.
     fn outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
         let (next, _) = self.peer(from);
         let sent = next.previous();
@@ -172,7 +176,9 @@ impl RaftHarness {
         Ok(Appended::Rejected { prev_log_index, hint: self.hint(event)? })
     }
 
-    /// Reads a rejection's hint about where the logs may agree. Implementations name this field in many ways. It is an index or an object with one, and the term may be in a sibling field. A hint without a term rules out no entry up to its index.
+    /// Reads a rejection's hint about where the logs may agree. Implementations name this field in
+    /// many ways. It is an index or an object with one, and the term may be in a sibling field. A
+    /// hint without a term rules out no entry up to its index.
     fn hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
         let mut fields = event.fields()?;
         fields.retain(|(_, input)| !input.value().is_null());
@@ -205,7 +211,8 @@ impl RaftHarness {
         Ok(Some((hint_index, hint_term.transpose()?.unwrap_or(self.current_term()))))
     }
 
-    /// Reads an `InstallSnapshot` message. The snapshot is complete unless `offset` and `done` mark it as a chunk.
+    /// Reads an `InstallSnapshot` message. The snapshot is complete unless `offset` and `done` mark
+    /// it as a chunk.
     fn install_snapshot(
         &self,
         term_of_leader: Term,

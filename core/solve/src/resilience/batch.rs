@@ -7,7 +7,8 @@ use switchyard_policies::batch::gang::{self, Admission, Gang};
 use switchyard_policies::batch::reclaim::{Cohort, Preempts, Workload};
 use switchyard_policies::batch::speculate::{Late, Running};
 
-/// Computes the gangs' `starts` from `slots`, `gangs` and the admission rule `by`. The rule `pod` also needs `pods`.
+/// Computes the gangs' `starts` from `slots`, `gangs` and the admission rule `by`. The rule `pod`
+/// also needs `pods`.
 pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
     let mut names = Vec::new();
     let mut gangs = Vec::new();
@@ -52,7 +53,8 @@ fn name_index(input: &JsonInput, names: &[&str], expected: &str) -> Result<usize
     names.iter().position(|candidate| *candidate == name).ok_or_else(|| input.mismatch(expected))
 }
 
-/// Computes the `outcome` and the `preempted` workloads from `queues`, `running`, `incoming`, `reclaimWithinCohort` and `withinClusterQueue`.
+/// Computes the `outcome` and the `preempted` workloads from `queues`, `running`, `incoming`,
+/// `reclaimWithinCohort` and `withinClusterQueue`.
 pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     // Count in thousandths, so that fractions of a processor add up exactly.
     let size =
@@ -93,7 +95,9 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     record([("outcome", word(outcome)), ("preempted", list(preempted, word))])
 }
 
-/// Applies LATE speculative execution to `running`, with `nowS`, `copies`, `copiesMax`, `slowRate`, `askerSlow`, `minimumAgeS` and `copied`. The outputs are each task's remaining time `leftS` (null without progress) and the task to `copy`.
+/// Applies LATE speculative execution to `running`, with `nowS`, `copies`, `copiesMax`, `slowRate`,
+/// `askerSlow`, `minimumAgeS` and `copied`. The outputs are each task's remaining time `leftS`
+/// (null without progress) and the task to `copy`.
 pub(crate) fn late(case: &JsonInput) -> SolveResult {
     let now = case.read("nowS", JsonInput::as_amount)?;
     let rule = Late {

@@ -1,9 +1,11 @@
-//! Formulas for retry amplification, closed queueing networks and availability. Tests compare simulations against them.
+//! Formulas for retry amplification, closed queueing networks and availability. Tests compare
+//! simulations against them.
 
 use super::{COUNT_MAX, JsonInput, Problem, SolveResult, list, number, record};
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
-/// Computes retry amplification. Layers that retry immediately call until one call succeeds, like a single layer with the product of their attempts.
+/// Computes retry amplification. Layers that retry immediately call until one call succeeds, like a
+/// single layer with the product of their attempts.
 pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
     let max_calls: f64 = case
         .map_list("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?
@@ -95,7 +97,8 @@ pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
     record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
 }
 
-/// Computes the availability of `k` out of `n` independent units, as a Markov chain with hot spares and one repair crew per unit.
+/// Computes the availability of `k` out of `n` independent units, as a Markov chain with hot spares
+/// and one repair crew per unit.
 pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
     let units = case.integer("n", 1, COUNT_MAX.into())? as u32;
     let up = case.read("A", JsonInput::as_share)?;

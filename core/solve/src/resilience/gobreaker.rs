@@ -1,7 +1,8 @@
-//! Exercises on the Go circuit breaker `gobreaker`, with times in seconds. The answer has the state and the counts after each entry of `calls`.
+//! Exercises on the Go circuit breaker `gobreaker`, with times in seconds. The answer has the state
+//! and the counts after each entry of `calls`.
 //!
-//! An entry is a text (`fail`, `succeed x5`, `succeed and fail`, `advance 60 s + 1 ns`), a list that begins with one, or
-//! `[second, text]`.
+//! An entry is a text (`fail`, `succeed x5`, `succeed and fail`, `advance 60 s + 1 ns`), a list
+//! that begins with one, or `[second, text]`.
 
 use super::guard::try_send;
 use super::{Answer, JsonInput, Problem, SolveResult, list, record, word};

@@ -148,7 +148,8 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
     ])
 }
 
-/// Builds the chain's scenario. Each hop has one worker, which is paused until the hop's queueing time has passed.
+/// Builds the chain's scenario. Each hop has one worker, which is paused until the hop's queueing
+/// time has passed.
 fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
     let client = Client {
         propagate: case.field("propagated", "true or false")?.as_flag()?,

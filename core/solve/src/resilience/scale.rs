@@ -33,7 +33,8 @@ impl JsonInput<'_> {
     }
 }
 
-/// Computes the horizontal autoscaler's `replicas` after each recommendation, from `replicas`, `min`, `max`, `syncS`, `recommended`, `up` and `down`.
+/// Computes the horizontal autoscaler's `replicas` after each recommendation, from `replicas`,
+/// `min`, `max`, `syncS`, `recommended`, `up` and `down`.
 pub(crate) fn hpa_over_time(case: &JsonInput) -> SolveResult {
     let mut replicas = case.read("replicas", JsonInput::as_quantity)?;
     let min = case.read_or("min", JsonInput::as_quantity, 1)?;
@@ -73,7 +74,8 @@ fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behav
     Ok(behavior)
 }
 
-/// Computes the vertical autoscaler's `target` and its bounds from `p50`, `p90`, `p95`, `historyDays`, `samples`, `marginFraction`, `minimum` and `containers`.
+/// Computes the vertical autoscaler's `target` and its bounds from `p50`, `p90`, `p95`,
+/// `historyDays`, `samples`, `marginFraction`, `minimum` and `containers`.
 pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     let usage = |key| case.read(key, JsonInput::as_amount);
     let confidence = vertical::confidence(case.positive("historyDays")?, case.positive("samples")?);
@@ -91,7 +93,8 @@ pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     record([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
 
-/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the `expander`.
+/// Computes the `nodes` that each of `pools` would add for `pods`, and the `pick` of the
+/// `expander`.
 pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
     let size = |input: &JsonInput| -> Result<Size, Problem> {
@@ -132,7 +135,8 @@ pub(crate) fn nodes_up(case: &JsonInput) -> SolveResult {
     record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Null, word))])
 }
 
-/// Computes which nodes are `removed` and when, from the polls in `looks` and from `threshold`, `unneededS`, `delayAfterAddS` and `lastAddS`.
+/// Computes which nodes are `removed` and when, from the polls in `looks` and from `threshold`,
+/// `unneededS`, `delayAfterAddS` and `lastAddS`.
 pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     let defaults = Rule::default();
     let rule = Rule {
@@ -146,7 +150,8 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     };
     let last_add =
         case.read_or("lastAddS", |field| Ok(Some(Time::ZERO + field.as_seconds()?)), None)?;
-    // A node that is missing from a poll loses its unneeded time. `tracked` and `removed_names` are sorted by name.
+    // A node that is missing from a poll loses its unneeded time. `tracked` and `removed_names` are
+    // sorted by name.
     let mut clock = Time::ZERO;
     let mut tracked = Vec::<(String, Unneeded)>::new();
     let mut removed_names = Vec::new();
@@ -180,7 +185,8 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     record([("removed", Answer::List(removed))])
 }
 
-/// Computes the fraction of keys `moved` under `scheme` when the node count changes from `from` to `to`. The scheme `slots` also needs the field `slots`.
+/// Computes the fraction of keys `moved` under `scheme` when the node count changes from `from` to
+/// `to`. The scheme `slots` also needs the field `slots`.
 pub(crate) fn data_moved(case: &JsonInput) -> SolveResult {
     let from = case.read("from", JsonInput::as_positive_count)?;
     let to = case.read("to", JsonInput::as_positive_count)?;

@@ -1,4 +1,5 @@
-//! Tests of proven properties of load balancers: how few keys move, how even the loads are, and the benefit of a second choice.
+//! Tests of proven properties of load balancers: how few keys move, how even the loads are, and the
+//! benefit of a second choice.
 //!
 //! The expected values come from the papers that the policies cite.
 
@@ -69,7 +70,8 @@ fn key_owners(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
     (0..KEYS).map(|key| harness.pick(key, nodes)).collect()
 }
 
-/// Returns the fractions of all keys that changed node: first the moves that `is_allowed` accepts, then the others.
+/// Returns the fractions of all keys that changed node: first the moves that `is_allowed` accepts,
+/// then the others.
 fn moves(
     before: &[usize],
     after: &[usize],
@@ -105,7 +107,8 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
                 moves(&before, &key_owners(policy, &grown), |_, to| to == usize::from(n));
             assert_eq!(others, 0.0, "{policy} {n}");
             assert_eq!(shuffled, 0.0, "{policy} {n}");
-            // Ring points are random too: with 160 points, a node's share deviates by about 8 percent.
+            // Ring points are random too: with 160 points, a node's share deviates by about 8
+            // percent.
             let spread = if policy == "ketama" { 0.35 / f64::from(n) } else { 0.0 };
             let leave = 1.0 / f64::from(n);
             let join = 1.0 / f64::from(n + 1);
@@ -167,7 +170,8 @@ fn spread(table: &[usize], hosts: usize) -> (usize, usize) {
     (*counts.iter().min().unwrap(), *counts.iter().max().unwrap())
 }
 
-/// Repeats the experiment of Eisenbud et al. (2016), section 5.3, with xxHash64. `extra` is the fraction of slots reassigned although their host remained.
+/// Repeats the experiment of Eisenbud et al. (2016), section 5.3, with xxHash64. `extra` is the
+/// fraction of slots reassigned although their host remained.
 #[test]
 fn maglev_moves_as_little_as_was_measured() {
     for (n, size, min, max, removed, extra) in [
@@ -191,7 +195,8 @@ fn maglev_moves_as_little_as_was_measured() {
 /// The length of the hash ring, 2⁶⁴.
 const RING_LENGTH: f64 = 18_446_744_073_709_551_616.0;
 
-/// Each of 50 hosts gets a share equal to the length of its arcs. The standard deviation falls with the square root of the points per host.
+/// Each of 50 hosts gets a share equal to the length of its arcs. The standard deviation falls with
+/// the square root of the points per host.
 #[test]
 fn ring_imbalance_is_the_inverse_square_root_of_points_per_host() {
     let hosts: Vec<_> = (0..50).map(|host| format!("10.0.0.{host}:80")).collect();
@@ -232,7 +237,8 @@ workload: [{{arrivals: {{poisson: {{rate: {}}}}}, service: {{exponential: {{mean
     run(&text).metrics().all.turnaround.mean
 }
 
-/// Mitzenmacher (1996): in the limit of many queues the mean time in the system is the sum of λ^((dⁱ − d) / (d − 1)).
+/// Mitzenmacher (1996): in the limit of many queues the mean time in the system is the sum of
+/// λ^((dⁱ − d) / (d − 1)).
 #[test]
 fn power_of_d_choices_meets_the_supermarket_model() {
     for (lambda, choices, expected, tolerance) in [
@@ -256,7 +262,8 @@ fn power_of_d_choices_meets_the_supermarket_model() {
 proptest! {
     #![proptest_config(Config { cases: 100, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Config::default() })]
 
-    /// Eisenbud et al. (2016), section 3.4: each host fills as many slots as any other, or one more.
+    /// Eisenbud et al. (2016), section 3.4: each host fills as many slots as any other, or one
+    /// more.
     #[test]
     fn maglev_tables_are_even(hosts in proptest::collection::btree_set("[a-z]{1,6}", 1..30), size in 0..4_usize) {
         let hosts: Vec<_> = hosts.into_iter().collect();
@@ -264,7 +271,8 @@ proptest! {
         prop_assert!(max - min <= 1, "{min} to {max}");
     }
 
-    /// Mirrokni, Thorup and Zadimoghaddam (2018): no sequence of starts and completions puts a server above the load bound.
+    /// Mirrokni, Thorup and Zadimoghaddam (2018): no sequence of starts and completions puts a
+    /// server above the load bound.
     #[test]
     fn bounded_loads_are_never_exceeded(n in 1..9_u16, ends in proptest::collection::vec((0..40_u32, 0..3_u8), 1..200)) {
         let mut harness = Harness::new("bounded_load");
@@ -281,7 +289,8 @@ proptest! {
         }
     }
 
-    /// In one cycle, each backend's number of picks is its weight divided by the weights' greatest common divisor.
+    /// In one cycle, each backend's number of picks is its weight divided by the weights' greatest
+    /// common divisor.
     #[test]
     fn weighted_round_robin_picks_in_proportion_to_weights(weights in proptest::collection::vec(1..40_u32, 1..9)) {
         let divisor = |a: u32, b: u32| { let (mut a, mut b) = (a, b); while b > 0 { (a, b) = (b, a % b); } a };
@@ -304,7 +313,8 @@ proptest! {
     }
 }
 
-/// Returns the number of key moves in a run with 200 keys on five nodes. One node is removed at 60 s, and a new one is added at 120 s.
+/// Returns the number of key moves in a run with 200 keys on five nodes. One node is removed at 60
+/// s, and a new one is added at 120 s.
 fn moved(policy: &str) -> u64 {
     let text = format!(
         "

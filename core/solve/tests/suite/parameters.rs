@@ -4,7 +4,8 @@ use crate::solve::answers;
 use serde_json::{Value, json};
 use switchyard_solve::solve_with_notes;
 
-/// Solves a case whose jobs are `(arrival, length)` pairs. Their priority values and deadlines decrease in list order.
+/// Solves a case whose jobs are `(arrival, length)` pairs. Their priority values and deadlines
+/// decrease in list order.
 fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
     let job = |(&(arrival, length), id): (&(u32, u32), u32)| {
         json!({"id": id, "arrival": arrival, "length": length, "priority": 9 - id, "deadline": 99 - id, "period": 99 - id,

@@ -1,6 +1,8 @@
 //! Checks `solve`, and through it the policies and the simulator, against published answers.
 //!
-//! The cases are in `tests/oracles/`, in the format that `switchyard solve` reads, each with its expected answer. They come from textbooks, from runs of nginx, Ciw and OSTEP's programs, and from queueing theory.
+//! The cases are in `tests/oracles/`, in the format that `switchyard solve` reads, each with its
+//! expected answer. They come from textbooks, from runs of nginx, Ciw and OSTEP's programs, and
+//! from queueing theory.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
@@ -31,7 +33,8 @@ pub fn cases(document: &Value) -> &Vec<Value> {
     document["cases"].as_array().expect("cases are a list")
 }
 
-/// Checks that `actual` contains everything in `expected`, with numbers within `tolerance`. The error describes the first difference.
+/// Checks that `actual` contains everything in `expected`, with numbers within `tolerance`. The
+/// error describes the first difference.
 fn compare(
     expected: &Value,
     actual: &Value,
@@ -85,7 +88,8 @@ fn merge(trace: &Value) -> Value {
     json!(merged)
 }
 
-/// Solves every case in `text` and checks its answer. A failure prints a command that reproduces it.
+/// Solves every case in `text` and checks its answer. A failure prints a command that reproduces
+/// it.
 fn assert_answers(text: &str, tolerance: &dyn Fn(f64) -> f64) {
     for document in documents(text) {
         for (case, mut actual) in cases(&document).iter().zip(answers(&document)) {
@@ -144,7 +148,8 @@ fn placements_and_programs_are_the_published_ones() {
 
 #[test]
 fn formulas_give_the_published_points() {
-    // The reference values for SRPT and SJF are approximate integrals: uniform service is off by 5 in 100,000.
+    // The reference values for SRPT and SJF are approximate integrals: uniform service is off by 5
+    // in 100,000.
     assert_answers(QUEUEING, &|expected| 1e-4 * expected.abs());
 }
 
@@ -322,7 +327,8 @@ fn invalid_input_is_reported_with_its_path() {
     }
 }
 
-/// Returns the error for the case `valid` after the field at `path` is set to `value`, or removed if `value` is null.
+/// Returns the error for the case `valid` after the field at `path` is set to `value`, or removed
+/// if `value` is null.
 fn error_of(valid: &Value, path: &str, value: Value) -> String {
     let mut case = valid.clone();
     let (parent, key) = path.rsplit_once('/').expect("a path begins with a slash");
@@ -562,7 +568,8 @@ fn an_io_that_is_never_reached_changes_nothing() {
     assert_eq!([json!(3), json!(2), json!(1)].map(finish), [9, 9, 19].map(|ticks| json!(ticks)));
 }
 
-/// On several servers each of n jobs runs at min(1, c/n); bars overlap, and the last job ends when all work is done.
+/// On several servers each of n jobs runs at min(1, c/n); bars overlap, and the last job ends when
+/// all work is done.
 #[test]
 fn processor_sharing_on_several_servers_is_exact_to_six_decimals() {
     let case = json!({
@@ -580,7 +587,8 @@ fn processor_sharing_on_several_servers_is_exact_to_six_decimals() {
         .iter()
         .map(|job| job["finish"].as_f64().unwrap())
         .collect();
-    // Six jobs run at speed 1/3 until 0.5, then seven at 2/7. The five shortest have 5/6 left, and finish at 0.5 + 35/12.
+    // Six jobs run at speed 1/3 until 0.5, then seven at 2/7. The five shortest have 5/6 left, and
+    // finish at 0.5 + 35/12.
     assert_eq!(finishes, [3.416667, 3.416667, 3.416667, 3.416667, 3.416667, 4.416667, 4.083333]);
     assert_eq!(&actual["makespan"], &json!(4.416667));
     assert_eq!(&actual["trace"][6], &json!([0.5, 4.083333, 6]));

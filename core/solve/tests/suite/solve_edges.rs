@@ -1,4 +1,5 @@
-//! Edge cases of exercises: missing input, zero capacity, invalid numbers, and jobs cut off by the horizon.
+//! Edge cases of exercises: missing input, zero capacity, invalid numbers, and jobs cut off by the
+//! horizon.
 
 use crate::solve::{answers, cases, documents};
 use serde_json::{Value, json};
@@ -102,7 +103,8 @@ fn fairness_edge_cases() {
     let solved = |kind: &str, case: Value| {
         answers(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0)
     };
-    // Decimals stay exact. A resource with no capacity adds nothing to a share, and a user who needs it gets no tasks.
+    // Decimals stay exact. A resource with no capacity adds nothing to a share, and a user who
+    // needs it gets no tasks.
     let actual =
         solved("drf", json!({"capacity": [1, 0], "demands": [[0.1, 0], [0.3, 0], [0, 1]]}));
     assert_eq!(&actual["tasks"], &json!([4, 2, 0]));
@@ -332,7 +334,8 @@ fn a_case_needs_no_params_and_no_rule_for_ties() {
     assert_eq!(answers(&document)[0]["per_job"][0]["finish"], 5);
 }
 
-/// Three jobs run at a third of the speed for 3 ticks, then two at half speed for 2 ticks, then one alone for 1 tick.
+/// Three jobs run at a third of the speed for 3 ticks, then two at half speed for 2 ticks, then one
+/// alone for 1 tick.
 #[test]
 fn processor_sharing_gives_each_job_an_equal_part() {
     let case = r#"{"policy": "processor_sharing", "params": {}, "tie_break": "", "jobs": [

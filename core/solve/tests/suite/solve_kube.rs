@@ -1,8 +1,10 @@
-//! Checks `solve`, and through it the pod scheduler and the autoscaler, against the expectations of Kubernetes' own tests.
+//! Checks `solve`, and through it the pod scheduler and the autoscaler, against the expectations of
+//! Kubernetes' own tests.
 //!
-//! `oracles/kube.json` has published vectors of `kubernetes/kubernetes` (Apache-2.0), facts only: unit tests of the
-//! plugins `noderesources`, `nodeaffinity`, `tainttoleration`, `interpodaffinity`, `podtopologyspread` and
-//! `defaultpreemption`, and of the autoscaler's replica calculator. The tables here state more of them in short.
+//! `oracles/kube.json` has published vectors of `kubernetes/kubernetes` (Apache-2.0), facts only:
+//! unit tests of the plugins `noderesources`, `nodeaffinity`, `tainttoleration`,
+//! `interpodaffinity`, `podtopologyspread` and `defaultpreemption`, and of the autoscaler's replica
+//! calculator. The tables here state more of them in short.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
@@ -48,7 +50,8 @@ fn published_vectors_are_met() {
     assert_eq!(checked, 34);
 }
 
-/// Builds a `noderesources` case from each node's allocatable resources, the existing pods (node index and requests), and the new pod.
+/// Builds a `noderesources` case from each node's allocatable resources, the existing pods (node
+/// index and requests), and the new pod.
 fn resources(
     plugin: &str,
     nodes: &[Value],
@@ -168,7 +171,8 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             with_gpu(),
             json!([63, 63]),
         ),
-        // A container without requests counts as 100 millicores and 200 MiB. A pod without containers counts as zero.
+        // A container without requests counts as 100 millicores and 200 MiB. A pod without
+        // containers counts as zero.
         (
             most_allocated,
             &small,
@@ -255,7 +259,8 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
         ),
         (&nodes, &[], json!({"intel.com/foo": 4}), foo(), &fuller, json!([5, 10])),
         (&nodes, &[], extended(2, 2), both(), &fuller, json!([4, 3])),
-        // Requests beyond the capacity use the last point of the shape. A score of 0 is left out of the mean.
+        // Requests beyond the capacity use the last point of the shape. A score of 0 is left out of
+        // the mean.
         (&nodes, &[], json!({"intel.com/foo": 9}), foo(), &fuller, json!([10, 10])),
         (&sizes, &[], cpu_memory(9_000, 5_000), equal_weights(), &emptier, json!([50, 50])),
     ] {
@@ -464,7 +469,8 @@ fn interpod_affinity_scores_and_filters_nodes() {
             json!([pod("n0", security("S1"), json!([]))]),
             json!([fits, unresolvable, unresolvable]),
         ),
-        // No existing pod matches, so a pod that matches its own term may use any node with a region.
+        // No existing pod matches, so a pod that matches its own term may use any node with a
+        // region.
         (
             security("S1"),
             required("required_affinity", "S1"),
@@ -742,7 +748,8 @@ fn preemption_costs_as_little_as_it_can() {
     const LOW: i32 = 0;
     const MID: i32 = 100;
     for (cpu, nodes, chosen, victims) in [
-        // Two low-priority victims are better than one low and one middle, which are better than two middle.
+        // Two low-priority victims are better than one low and one middle, which are better than
+        // two middle.
         (
             500,
             vec![
@@ -763,7 +770,8 @@ fn preemption_costs_as_little_as_it_can() {
             json!("n2"),
             json!(["n2.0", "n2.1"]),
         ),
-        // Priorities are summed relative to the lowest possible one, so an extra victim with a negative priority still costs more.
+        // Priorities are summed relative to the lowest possible one, so an extra victim with a
+        // negative priority still costs more.
         (
             500,
             vec![node("n1", &[(MID, 100, 0), (-MID, 400, 0)]), node("n2", &[(MID, 500, 0)])],

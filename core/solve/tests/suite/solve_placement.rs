@@ -1,6 +1,9 @@
-//! Tests placement exercises with invalid, empty and extreme input. Every case must get its own entry in the output.
+//! Tests placement exercises with invalid, empty and extreme input. Every case must get its own
+//! entry in the output.
 //!
-//! Benchmark instances that cannot be redistributed are tested if `SWITCHYARD_INSTANCES` names a file of the form `{kind: [case, ...]}`. Each case has its input and the expected `optimum`, `optimum_min`, `optimum_max` or `heuristics`.
+//! Benchmark instances that cannot be redistributed are tested if `SWITCHYARD_INSTANCES` names a
+//! file of the form `{kind: [case, ...]}`. Each case has its input and the expected `optimum`,
+//! `optimum_min`, `optimum_max` or `heuristics`.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;

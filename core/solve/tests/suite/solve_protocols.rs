@@ -1,6 +1,8 @@
-//! Tests each rule of the protocols other than Raft with the cases that cite it. The cases go through `solve`, which uses the same protocol code as simulations.
+//! Tests each rule of the protocols other than Raft with the cases that cite it. The cases go
+//! through `solve`, which uses the same protocol code as simulations.
 //!
-//! A case asserts only the keys that its `then` has. Each message under `sends` must be among those sent.
+//! A case asserts only the keys that its `then` has. Each message under `sends` must be among those
+//! sent.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;

@@ -1,7 +1,7 @@
 //! Runs published Raft test vectors through `solve`, which uses the same Raft code as simulations.
 //!
-//! A vector asserts only the keys that its `then` has. A list for a role means any of them; each message under `sends`
-//! must be among those sent; a text such as `<2` compares a number.
+//! A vector asserts only the keys that its `then` has. A list for a role means any of them; each
+//! message under `sends` must be among those sent; a text such as `<2` compares a number.
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
@@ -123,7 +123,8 @@ fn invalid_input_is_reported_with_its_path() {
     assert!(answers.text.contains("expected terms before the leader's, 3"), "{}", answers.text);
 }
 
-/// Returns the answer for a leader whose log follows a snapshot of 5 entries. `extra_state` and `events` are JSON fragments.
+/// Returns the answer for a leader whose log follows a snapshot of 5 entries. `extra_state` and
+/// `events` are JSON fragments.
 fn leader(extra_state: &str, events: &str) -> Value {
     let case = format!(
         r#"{{"kind": "raft/vectors", "cases": [{{"self": 0, "voters": [0, 1, 2], "given": {{"term": 4, "role": "leader",
@@ -133,8 +134,8 @@ fn leader(extra_state: &str, events: &str) -> Value {
     answers[0].clone()
 }
 
-/// Section 7: "the leader must occasionally send snapshots to followers that lag behind [...] when the leader has already
-/// discarded the next log entry that it needs to send".
+/// Section 7: "the leader must occasionally send snapshots to followers that lag behind [...] when
+/// the leader has already discarded the next log entry that it needs to send".
 #[test]
 fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
     for matched in [
@@ -172,8 +173,8 @@ fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
     assert_eq!(leader("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
 }
 
-/// Dissertation, section 3.10: "If leadership transfer does not complete after about an election timeout, the prior leader
-/// aborts the transfer and resumes accepting client requests."
+/// Dissertation, section 3.10: "If leadership transfer does not complete after about an election
+/// timeout, the prior leader aborts the transfer and resumes accepting client requests."
 #[test]
 fn a_transfer_is_given_up_after_an_election_timeout() {
     let length = |events: &str| leader("", events)["log"].as_array().map(Vec::len);

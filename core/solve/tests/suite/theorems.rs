@@ -14,7 +14,8 @@ use switchyard_solve::solve;
 use switchyard_trace::trace::{Event, EventKind, Trace};
 use switchyard_world::world::World;
 
-/// Generates jobs with an id, an arrival, a length, a priority, and a number that serves as both tickets and weight.
+/// Generates jobs with an id, an arrival, a length, a priority, and a number that serves as both
+/// tickets and weight.
 fn jobs() -> impl Strategy<Value = Value> {
     let job = (0..25_u32, 1..10_u32, 0..4_i32, 1..9_u32);
     proptest::collection::vec(job, 1..14).prop_map(|jobs| {
@@ -61,7 +62,8 @@ fn busy_periods(answer: &Value) -> Vec<(f64, f64)> {
     periods
 }
 
-/// Returns the parameters of a multilevel feedback queue with these `quanta` and an allotment of one slice per level.
+/// Returns the parameters of a multilevel feedback queue with these `quanta` and an allotment of
+/// one slice per level.
 fn mlfq(quanta: &[u32], boost: u32) -> Value {
     json!({
         "levels": quanta.len(), "quantum_per_level_high_to_low": quanta, "boost_period": boost,
@@ -90,7 +92,8 @@ fn policies() -> [(&'static str, Value); 16] {
     ]
 }
 
-/// Drops the level from each entry of a multilevel trace, and merges adjacent entries of the same job.
+/// Drops the level from each entry of a multilevel trace, and merges adjacent entries of the same
+/// job.
 fn without_levels(trace: &Value) -> Value {
     let mut rows: Vec<Value> = Vec::new();
     for entry in trace.as_array().expect("a trace") {
@@ -153,7 +156,8 @@ proptest! {
         prop_assert_eq!(without_levels(&schedule("mlfq", &mlfq(&[1, 1, 1], 1), &jobs)["trace"]), rr);
     }
 
-    /// Waldspurger (1995), chapter 3: for any two always-runnable clients, each stays within one quantum of its proportional share of their combined time.
+    /// Waldspurger (1995), chapter 3: for any two always-runnable clients, each stays within one
+    /// quantum of its proportional share of their combined time.
     #[test]
     fn strides_keep_any_two_within_a_quantum_of_their_shares(tickets in proptest::collection::vec(1..40_u32, 2..7)) {
         let job = |(id, tickets): (usize, &u32)| json!({"id": id, "arrival": 0, "length": 300, "tickets": tickets});
@@ -175,7 +179,8 @@ proptest! {
         }
     }
 
-    /// Operating Systems: Three Easy Pieces, chapter 9: in each latency period, every job runs in proportion to its weight, up to the granularity.
+    /// Operating Systems: Three Easy Pieces, chapter 9: in each latency period, every job runs in
+    /// proportion to its weight, up to the granularity.
     #[test]
     fn cfs_gives_each_its_weight_of_every_latency(weights in proptest::collection::vec(1..40_u32, 2..7)) {
         let job = |(id, weight): (usize, &u32)| json!({"id": id, "arrival": 0, "length": 1_000, "weight": weight});
@@ -197,7 +202,8 @@ proptest! {
         }
     }
 
-    /// Aging raises a waiting job's priority, so its wait is bounded by the time to close the priority gap and finish the work ahead of it.
+    /// Aging raises a waiting job's priority, so its wait is bounded by the time to close the
+    /// priority gap and finish the work ahead of it.
     #[test]
     fn aging_lets_every_job_run(length in 1..10_u32, gap in 1..6_i32, interval in 1..8_u32, preemptive: bool) {
         let stream = (0..200).map(|id| json!({"id": id, "arrival": id * length, "length": length, "priority": 0}));
@@ -211,7 +217,8 @@ proptest! {
         prop_assert!(aged <= Some(latest.min(starved)), "{aged:?} {latest}");
     }
 
-    /// Processor sharing serves all present jobs equally. Of two jobs that arrive together, the shorter finishes first, and the makespan equals that of FCFS.
+    /// Processor sharing serves all present jobs equally. Of two jobs that arrive together, the
+    /// shorter finishes first, and the makespan equals that of FCFS.
     #[test]
     fn shared_processors_end_the_shorter_first(jobs in jobs()) {
         let answer = schedule("processor_sharing", &json!({}), &jobs);
@@ -254,7 +261,8 @@ proptest! {
         }
     }
 
-    /// Graham (1969): longest-first scheduling is within a factor 4/3 − 1/(3m) of the optimum, and any list schedule within 2 − 1/m.
+    /// Graham (1969): longest-first scheduling is within a factor 4/3 − 1/(3m) of the optimum, and
+    /// any list schedule within 2 − 1/m.
     #[test]
     fn lists_are_within_grahams_bounds(lengths in proptest::collection::vec(1..30_u32, 1..12), machines in 1..5_u32) {
         let case = json!({"machines": machines, "lengths": lengths});
@@ -288,8 +296,8 @@ fn weights_of_3121_and_1024_are_slices_of_36_and_12_ms() {
     );
 }
 
-/// Waldspurger and Weihl (1994), section 2: the share of a client with p of the tickets is p, with the spread of a
-/// binomial distribution.
+/// Waldspurger and Weihl (1994), section 2: the share of a client with p of the tickets is p, with
+/// the spread of a binomial distribution.
 #[test]
 fn lottery_shares_converge_to_ticket_shares() {
     let text = "
@@ -332,7 +340,8 @@ workload:
     assert!(win_counts.len() > 10, "seeds draw alike: {win_counts:?}");
 }
 
-/// Kleinrock (1976), section 4.4: the mean time in a shared M/G/1 is E[S]/(1 − rho), whatever the distribution of S.
+/// Kleinrock (1976), section 4.4: the mean time in a shared M/G/1 is E[S]/(1 − rho), whatever the
+/// distribution of S.
 #[test]
 fn processor_sharing_is_insensitive_to_the_service_distribution() {
     let services = [

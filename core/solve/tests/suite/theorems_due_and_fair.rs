@@ -1,6 +1,8 @@
-//! Tests theorems about deadlines, weights, backfilling and fair shares on random instances. Small instances are compared with an exhaustive search, and others with the theorem's bound.
+//! Tests theorems about deadlines, weights, backfilling and fair shares on random instances. Small
+//! instances are compared with an exhaustive search, and others with the theorem's bound.
 //!
-//! A failure shows the case; paste it into `switchyard solve`, or the scenario into `switchyard run`.
+//! A failure shows the case; paste it into `switchyard solve`, or the scenario into
+//! `switchyard run`.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -54,7 +56,8 @@ fn jobs(max_count: usize) -> impl Strategy<Value = Vec<Job>> {
     vec(job, 1..=max_count)
 }
 
-/// Returns the minimum cost over all ways to give each tick to an arrived job. `cost` prices one completion, and `join` (sum or maximum) combines the prices, starting from `identity`.
+/// Returns the minimum cost over all ways to give each tick to an arrived job. `cost` prices one
+/// completion, and `join` (sum or maximum) combines the prices, starting from `identity`.
 fn best(
     jobs: &[Job],
     cost: &dyn Fn(&Job, i64) -> i64,
@@ -122,7 +125,8 @@ fn missed(policy: &str, tasks: &[(i64, i64)], horizon: i64) -> usize {
     actual["jobs"].as_array().unwrap().iter().filter(|job| job["missed"] == json!(true)).count()
 }
 
-/// Generates batch jobs for a machine with 8 processors, as `(arrival, length, processors, overestimation factor)`.
+/// Generates batch jobs for a machine with 8 processors, as
+/// `(arrival, length, processors, overestimation factor)`.
 fn batch() -> impl Strategy<Value = Vec<(u64, u64, u64, u64)>> {
     vec((0..20_u64, 1..15_u64, 1..9_u64, 1..4_u64), 1..25)
 }
@@ -135,7 +139,8 @@ struct Started {
     estimate: u64,
 }
 
-/// Simulates batch jobs and returns their timings in arrival order. If `as_estimated` is set, each runs as long as its estimate.
+/// Simulates batch jobs and returns their timings in arrival order. If `as_estimated` is set, each
+/// runs as long as its estimate.
 fn run_batch(queue: &str, jobs: &[(u64, u64, u64, u64)], as_estimated: bool) -> Vec<Started> {
     let mut jobs = jobs.to_vec();
     jobs.sort_by_key(|job| job.0);
@@ -266,7 +271,8 @@ proptest! {
         prop_assert_eq!(trace("wspt", json!({"preemptive": true})), trace("srtf", json!({})));
     }
 
-    /// Graham (1969): the `lpt` policy on a central queue is the algorithm to which the bound applies.
+    /// Graham (1969): the `lpt` policy on a central queue is the algorithm to which the bound
+    /// applies.
     #[test]
     fn the_longest_first_from_a_central_queue_are_within_grahams_bound(jobs in jobs(10), machines in 1..5_u32) {
         let jobs: Vec<_> = jobs.into_iter().map(|job| Job { arrival: 0, ..job }).collect();
@@ -278,13 +284,15 @@ proptest! {
         prop_assert!(actual <= (4.0 / 3.0 - 1.0 / (3.0 * m)) * reference["optimal"].as_f64().unwrap() + 1e-9);
     }
 
-    /// Lifka (1995), EASY backfilling: a task that reaches the head of the queue is guaranteed a start time by the estimates of the running tasks.
+    /// Lifka (1995), EASY backfilling: a task that reaches the head of the queue is guaranteed a
+    /// start time by the estimates of the running tasks.
     #[test]
     fn the_first_in_line_starts_no_later_than_easy_promised(jobs in batch()) {
         let timings = run_batch("easy", &jobs, false);
         for (index, job) in timings.iter().enumerate() {
             let at_head_since = timings[..index].iter().map(|before| before.start).max().unwrap_or(0).max(job.arrival);
-            // Collect the estimated ends of the jobs running at that time, including those that have just started.
+            // Collect the estimated ends of the jobs running at that time, including those that
+            // have just started.
             let runs = timings.iter().filter(|other| other.start <= at_head_since && other.end > at_head_since);
             let ends: Vec<_> = runs.filter(|other| other.start < at_head_since || other.arrival <= job.arrival)
                 .map(|other| (other.start + other.estimate, other.processors)).collect();
@@ -294,7 +302,8 @@ proptest! {
         }
     }
 
-    /// Mu'alem and Feitelson (2001): no task starts later than if all were as long as estimated and none jumped ahead.
+    /// Mu'alem and Feitelson (2001): no task starts later than if all were as long as estimated and
+    /// none jumped ahead.
     #[test]
     fn conservative_backfilling_delays_nobody(jobs in batch()) {
         let fcfs = run_batch("fcfs", &jobs, true);
@@ -306,7 +315,8 @@ proptest! {
         }
     }
 
-    /// Ghodsi et al. (2011), section 3. If tasks are small relative to the capacity, the properties proved for divisible tasks hold to within a few tasks.
+    /// Ghodsi et al. (2011), section 3. If tasks are small relative to the capacity, the properties
+    /// proved for divisible tasks hold to within a few tasks.
     #[test]
     fn dominant_resource_fairness_keeps_what_it_promises(
         (capacity, demands) in users(), liar in 0..5_usize, lie in vec(1..60_u32, 2),
@@ -355,7 +365,8 @@ proptest! {
         }
     }
 
-    /// Bertsekas and Gallager, section 6.5: no user can get more without taking from a user who has at most the same share per weight.
+    /// Bertsekas and Gallager, section 6.5: no user can get more without taking from a user who has
+    /// at most the same share per weight.
     #[test]
     fn max_min_shares_are_fair(capacity in 0..100_u32, users in vec((0..40_u32, 1..5_u32), 1..8)) {
         let (demands, weights): (Vec<_>, Vec<_>) = users.iter().copied().unzip();

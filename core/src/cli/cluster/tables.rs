@@ -162,7 +162,8 @@ fn joined(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns a blank line followed by a table in kubectl's style, or an empty string if there are no rows.
+/// Returns a blank line followed by a table in kubectl's style, or an empty string if there are no
+/// rows.
 fn table(header: &[&str], mut rows: Vec<Vec<String>>) -> String {
     if rows.is_empty() {
         return String::new();

@@ -1,4 +1,5 @@
-//! Graders for puzzles and for exercises that students solve by acting on a running simulation. Each has a single test: whether the exercise is solved.
+//! Graders for puzzles and for exercises that students solve by acting on a running simulation.
+//! Each has a single test: whether the exercise is solved.
 
 use super::submissions::{link_in, text};
 use super::{Attempt, GradedWork, Grader, TestResult};
@@ -113,12 +114,15 @@ impl Grader for PuzzleGrader {
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
         let work = best_code(&text(attempt.file)?, attempt, |code| self.verify(code))?;
-        // A puzzle has only a handful of solutions, so equal codes occur in any class and do not indicate copying.
+        // A puzzle has only a handful of solutions, so equal codes occur in any class and do not
+        // indicate copying.
         Ok(GradedWork { duplicate_key: String::new(), ..work })
     }
 }
 
-/// Returns the result of the first valid completion code in `text`, or else the failure of the last code. If none is valid and one is damaged, returns an error instead of a score, because that code may have been right.
+/// Returns the result of the first valid completion code in `text`, or else the failure of the last
+/// code. If none is valid and one is damaged, returns an error instead of a score, because that
+/// code may have been right.
 fn best_code(
     text: &str,
     attempt: &Attempt,

@@ -1,10 +1,12 @@
-//! Extracts the text of an answer that was typed into a learning management system, which saves it as HTML.
+//! Extracts the text of an answer that was typed into a learning management system, which saves it
+//! as HTML.
 
 use html5ever::tokenizer::states::RawKind;
 use html5ever::tokenizer::{BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer};
 use std::cell::{Cell, RefCell};
 
-/// Tags whose content is not part of the answer. Canvas puts the assignment's name in an `h1` heading.
+/// Tags whose content is not part of the answer. Canvas puts the assignment's name in an `h1`
+/// heading.
 const SKIPPED_TAGS: [&str; 4] = ["title", "style", "script", "h1"];
 const LINE_BREAK_TAGS: [&str; 6] = ["br", "p", "div", "li", "pre", "tr"];
 

@@ -1,4 +1,5 @@
-//! Formats grading results as JUnit XML: a test suite for each submission and a test case for each test. The tests of an unreadable submission count as errors, not as failures.
+//! Formats grading results as JUnit XML: a test suite for each submission and a test case for each
+//! test. The tests of an unreadable submission count as errors, not as failures.
 
 use super::{GradedSubmission, Report};
 use switchyard_diagram::escaped;

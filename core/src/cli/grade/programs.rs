@@ -1,4 +1,5 @@
-//! The grader of a challenge of `switchyard test`. A submission is a program, which runs with the privileges of the grading user.
+//! The grader of a challenge of `switchyard test`. A submission is a program, which runs with the
+//! privileges of the grading user.
 
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::cli::test;
@@ -52,7 +53,8 @@ impl Grader for ProgramGrader {
     }
 }
 
-/// Writes the archive's files below `folder` to a temporary directory, so that a program can find its modules.
+/// Writes the archive's files below `folder` to a temporary directory, so that a program can find
+/// its modules.
 fn unpack(folder: &Path, files: &[File]) -> Result<TempDir> {
     let unpacked = tempfile::tempdir()?;
     for file in files {

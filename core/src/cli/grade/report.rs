@@ -1,4 +1,5 @@
-//! The grading results of all submissions, formatted as a table, CSV, JSON or Gradescope's `results.json`. Each test is worth 1 point.
+//! The grading results of all submissions, formatted as a table, CSV, JSON or Gradescope's
+//! `results.json`. Each test is worth 1 point.
 
 use super::Grader;
 use crate::cli::output;
@@ -33,7 +34,8 @@ impl TestResult {
 /// The test results of a submission that could be read.
 pub struct GradedWork {
     pub results: Vec<TestResult>,
-    /// The content that is compared to detect copied submissions. Empty if equal content would not indicate copying.
+    /// The content that is compared to detect copied submissions. Empty if equal content would not
+    /// indicate copying.
     pub duplicate_key: String,
     /// The student ID embedded in the completion code, or an empty string.
     pub code_student_id: String,
@@ -93,7 +95,8 @@ impl Report {
         self.submissions.iter().filter(|graded| graded.work.is_err()).count()
     }
 
-    /// Returns, for each submission, the 1-based number of its group of identical submissions, or `None` if it is unique.
+    /// Returns, for each submission, the 1-based number of its group of identical submissions, or
+    /// `None` if it is unique.
     fn duplicate_groups(&self) -> Vec<Option<usize>> {
         let contents = self
             .submissions
@@ -102,7 +105,8 @@ impl Report {
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
-    /// Returns a text table with a row for each submission, followed by the failed tests and a summary.
+    /// Returns a text table with a row for each submission, followed by the failed tests and a
+    /// summary.
     pub fn table(&self) -> String {
         let groups = self.duplicate_groups();
         let numbers = (1..=self.test_names.len()).map(|number| format!("test {number}"));
@@ -161,7 +165,8 @@ impl Report {
         )
     }
 
-    /// Returns CSV with a row for each submission: its score, 1 or 0 for each test, its first failure and its student. An unreadable submission has empty cells instead of points.
+    /// Returns CSV with a row for each submission: its score, 1 or 0 for each test, its first
+    /// failure and its student. An unreadable submission has empty cells instead of points.
     pub fn csv(&self) -> Result<String> {
         let mut writer = csv::Writer::from_writer(Vec::new());
         let tests = self.test_names.iter().map(String::as_str);
@@ -234,7 +239,8 @@ impl Report {
         Ok(output::json(&document)? + "\n")
     }
 
-    /// Returns Gradescope's `results.json` for the only submission. Every text is declared as plain text, so that Gradescope does not render a student's markup.
+    /// Returns Gradescope's `results.json` for the only submission. Every text is declared as plain
+    /// text, so that Gradescope does not render a student's markup.
     pub fn gradescope(&self) -> Result<String> {
         let test = |(name, result): (&String, &TestResult)| {
             json!({

@@ -1,4 +1,5 @@
-//! The grader of a coding exercise. A submission is a script, or a link to a run, from which only the script is used.
+//! The grader of a coding exercise. A submission is a script, or a link to a run, from which only
+//! the script is used.
 
 use super::submissions::{is_cell, link_in, text};
 use super::{Attempt, GradedWork, Grader, TestResult};
@@ -9,7 +10,8 @@ use switchyard::link::RunLink;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
 
-/// The advice for a script that an export may have changed. Moodle also removes whatever resembles a tag, such as `<b.active`.
+/// The advice for a script that an export may have changed. Moodle also removes whatever resembles
+/// a tag, such as `<b.active`.
 const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text after a \"<\", so collect links, or files in an \
                                    assignment's zip";
 /// The texts with which a script can begin.
@@ -44,7 +46,8 @@ impl<'a> ScriptGrader<'a> {
         Ok(Self { coding, tests, judge, page_url })
     }
 
-    /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error if there is no script that compiles.
+    /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error
+    /// if there is no script that compiles.
     fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
         ensure!(
             exercise::name_in(text).is_none(),
@@ -125,8 +128,9 @@ impl Grader for ScriptGrader<'_> {
             Err(error) => return Ok(GradedWork::failed(self, &format!("{error:#}"))),
         };
         let verdicts = self.judge.judge(&script);
-        // Without the text between "<" and ">", a script may still compile and then fail on a name that does not exist.
-        // A fault without a line is about the whole run, such as too few completed tasks.
+        // Without the text between "<" and ">", a script may still compile and then fail on a name
+        // that does not exist. A fault without a line is about the whole run, such as too few
+        // completed tasks.
         let mut faults = verdicts.iter().filter_map(|test| test.fault.as_ref());
         if may_be_damaged && let Some(fault) = faults.find(|fault| fault.line > 0) {
             bail!(
@@ -163,7 +167,8 @@ fn has_function(text: &str) -> bool {
     text.contains('{') && text.split(|ch: char| !ch.is_alphanumeric()).any(|word| word == "fn")
 }
 
-/// Replaces the characters that word processors, web pages and Chinese keyboards substitute for ASCII, and removes invisible characters.
+/// Replaces the characters that word processors, web pages and Chinese keyboards substitute for
+/// ASCII, and removes invisible characters.
 fn normalise_typography(text: &str) -> String {
     let to_ascii = |ch: char| match ch {
         _ if INVISIBLE_CHARS.contains(&ch) => None,

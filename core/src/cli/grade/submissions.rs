@@ -1,4 +1,5 @@
-//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a completion code, a link, a file, a table of answers, or a folder or archive of these.
+//! Reads the arguments of `switchyard grade` and groups their contents by student. An argument is a
+//! completion code, a link, a file, a table of answers, or a folder or archive of these.
 
 use super::{Grader, html};
 use crate::cli::input;
@@ -58,14 +59,16 @@ impl Entry {
             .iter()
             .filter(|file| text(file).is_ok_and(|text| grader.is_answer(&text)))
             .count();
-        // A completion code passed directly as an argument has no author, so its student ID is not attributed to anyone.
+        // A completion code passed directly as an argument has no author, so its student ID is not
+        // attributed to anyone.
         let code_ids = if student.label().is_empty() { Vec::new() } else { code_ids(&files) };
         let row = RosterRow { student, origin: Origin::Submission, code_ids, answer_count };
         Self { path: Some(path), line: 0, row, files }
     }
 }
 
-/// Returns a submission for each student of the roster, in the roster's order. If `is_single_student` is set, a whole folder or archive belongs to one student.
+/// Returns a submission for each student of the roster, in the roster's order. If
+/// `is_single_student` is set, a whole folder or archive belongs to one student.
 pub fn read(
     arguments: &[String],
     grader: &dyn Grader,
@@ -146,12 +149,14 @@ fn read_entries(
     file_groups.into_iter().map(to_entry).collect()
 }
 
-/// Returns whether a folder holds one submission with accompanying notes, as opposed to one file per student.
+/// Returns whether a folder holds one submission with accompanying notes, as opposed to one file
+/// per student.
 fn is_single_student_folder(file_groups: &[StudentFiles], grader: &dyn Grader) -> bool {
     let (submissions, others): (Vec<_>, Vec<_>) = file_groups
         .iter()
         .partition(|group| group.files.iter().any(|file| grader.is_submission(file)));
-    // Another file with the same extension as the only submission is taken to come from a classmate who gave no answer.
+    // Another file with the same extension as the only submission is taken to come from a classmate
+    // who gave no answer.
     let is_classmate = |other: &&StudentFiles| {
         let extension = Path::new(&other.path).extension();
         !is_companion(other)
@@ -185,7 +190,8 @@ fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
             .is_ok_and(|text| class::is_class_table(&text, &|cell| grader.is_answer(cell)))
 }
 
-/// Returns the rows of `file` if it is a table. Excel saves tab-separated tables as `.txt`; these are recognised by tabs within lines, because a script uses tabs only to indent.
+/// Returns the rows of `file` if it is a table. Excel saves tab-separated tables as `.txt`; these
+/// are recognised by tabs within lines, because a script uses tabs only to indent.
 fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
     let text = file.decode_text().ok()?;
     let has_tabs = !file.has_extension(&["rhai"])
@@ -210,7 +216,8 @@ pub fn text(file: &File) -> Result<String> {
     Ok(if file.has_extension(&["html", "htm"]) { html::text(&text) } else { text })
 }
 
-/// Finds a link to a run in `text`, which may contain other words. Returns the link as written and the result of decoding it.
+/// Finds a link to a run in `text`, which may contain other words. Returns the link as written and
+/// the result of decoding it.
 pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
     let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
     let run = addresses.find_map(|word| Some((word, Ok(RunLink::decode(word).ok()?))));

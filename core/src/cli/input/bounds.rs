@@ -1,6 +1,9 @@
-//! Size limits for logs, tables and scenarios. The limits are fractions of the memory limit and apply to the decompressed data.
+//! Size limits for logs, tables and scenarios. The limits are fractions of the memory limit and
+//! apply to the decompressed data.
 //!
-//! A file is loaded completely before it is parsed. Parsing takes many times longer, so an oversized file is rejected quickly. Loading first also stops an endless stream that the parser would discard, such as endless comments.
+//! A file is loaded completely before it is parsed. Parsing takes many times longer, so an
+//! oversized file is rejected quickly. Loading first also stops an endless stream that the parser
+//! would discard, such as endless comments.
 
 use crate::cli::memory::{self, Size};
 use std::io;
@@ -13,7 +16,8 @@ const PARSE_FACTOR: u64 = 8;
 /// The ratio of the memory limit to the maximum length of one line.
 const LINE_LIMIT_DIVISOR: u64 = 200;
 
-/// Loads a log or a table into memory. Returns an error if it has too many bytes or lines, or if a line is too long.
+/// Loads a log or a table into memory. Returns an error if it has too many bytes or lines, or if a
+/// line is too long.
 pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
     let mut size = ByteBudget { read: 0, max: limit / 4 };
@@ -41,7 +45,8 @@ pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     })
 }
 
-/// Reads all bytes of a scenario. Its size limit is twice that of a log, because the format is more verbose.
+/// Reads all bytes of a scenario. Its size limit is twice that of a log, because the format is more
+/// verbose.
 pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
     let mut size = ByteBudget { read: 0, max: limit / 2 };

@@ -1,4 +1,5 @@
-//! The `--column` flag, which maps table headings that are not recognised automatically to task fields.
+//! The `--column` flag, which maps table headings that are not recognised automatically to task
+//! fields.
 
 use super::{LoadedScenario, TableFile, display_name, multi_file};
 use crate::cli::output;
@@ -12,8 +13,8 @@ use switchyard_office::TableContent;
 
 #[derive(Args)]
 pub struct Columns {
-    /// Read a column of a table from this heading, such as work=Dauer or arrival='Sent (ms)'; priority= ignores a column.
-    /// Repeatable
+    /// Read a column of a table from this heading, such as work=Dauer or arrival='Sent (ms)';
+    /// priority= ignores a column. Repeatable
     #[arg(long = "column", value_name = "COLUMN=HEADING", value_parser = parse_pair)]
     pub pairs: Vec<(String, String)>,
 }
@@ -39,7 +40,8 @@ impl Columns {
         Ok(map)
     }
 
-    /// Loads a scenario like [`super::scenario`]. If any `--column` was passed, `source` is read as a table.
+    /// Loads a scenario like [`super::scenario`]. If any `--column` was passed, `source` is read as
+    /// a table.
     pub fn scenario(&self, source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
         if self.is_empty() {
             super::scenario(source, overrides)
@@ -88,7 +90,8 @@ impl Columns {
         opened.import_rows(Format::Csv, &map)
     }
 
-    /// Returns the text of a table of jobs, rewritten if necessary so that it can be read without a column mapping.
+    /// Returns the text of a table of jobs, rewritten if necessary so that it can be read without a
+    /// column mapping.
     pub fn jobs(&self, file: &str) -> Result<String> {
         let map = self.map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;

@@ -1,4 +1,5 @@
-//! Reads the submissions that a teacher has downloaded into memory: a file, a folder or a zip archive.
+//! Reads the submissions that a teacher has downloaded into memory: a file, a folder or a zip
+//! archive.
 
 use crate::cli::output::guard::{self, Role};
 use anyhow::{Context as _, Result, ensure};
@@ -8,7 +9,9 @@ use switchyard::import::ForeignFile;
 use switchyard_office::{ARCHIVE_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
 
-/// Returns the files at `path`, always at least one. An unreadable file is returned with an error instead of its bytes. If the whole download is unreadable, the result is one such file named `path`.
+/// Returns the files at `path`, always at least one. An unreadable file is returned with an error
+/// instead of its bytes. If the whole download is unreadable, the result is one such file named
+/// `path`.
 pub fn read_download(path: &str) -> Vec<File> {
     files(path).unwrap_or_else(|error| {
         vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }]
@@ -37,7 +40,8 @@ fn files(path: &str) -> Result<Vec<File>> {
     {
         let entry = entry?;
         let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));
-        // An archive is charged by its unpacked size instead, so an oversized archive does not affect the other students.
+        // An archive is charged by its unpacked size instead, so an oversized archive does not
+        // affect the other students.
         let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
         budget.take(1, size as u64).context("the folder is refused")?;
         files.extend(budget.expand(File {
@@ -54,7 +58,8 @@ fn read(path: &Path) -> Result<Vec<u8>> {
     read_bounded(std::fs::File::open(path).context("the file cannot be opened")?)
 }
 
-/// Reads all of `source`, or just enough to detect that it exceeds the size limit for a text or a zip archive.
+/// Reads all of `source`, or just enough to detect that it exceeds the size limit for a text or a
+/// zip archive.
 fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source

@@ -1,4 +1,5 @@
-//! Imports folders, and several files that describe one application: Kubernetes manifests, or Compose files that override each other.
+//! Imports folders, and several files that describe one application: Kubernetes manifests, or
+//! Compose files that override each other.
 
 use super::{bytes, display_name, open_any, read_all, read_relative};
 use anyhow::{Context as _, Result, bail, ensure};
@@ -15,7 +16,8 @@ const DEPTH_MAX: usize = 6;
 const COMPOSE_FILES: [&str; 4] =
     ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
-/// Returns the YAML and JSON files in the folder `source` and its subfolders, sorted by name and without hidden files. If `source` is not a folder, returns only `source`.
+/// Returns the YAML and JSON files in the folder `source` and its subfolders, sorted by name and
+/// without hidden files. If `source` is not a folder, returns only `source`.
 pub fn files(source: &str) -> Result<Vec<String>> {
     let mut files = Vec::new();
     gather(source, 0, &mut files)?;
@@ -59,7 +61,8 @@ pub(super) fn main_file(folder: &str) -> Result<Option<String>> {
 struct File {
     path: String,
     text: String,
-    /// The detected format, or `None` for YAML or JSON that is not recognisable alone, such as a Compose file that only adds volumes.
+    /// The detected format, or `None` for YAML or JSON that is not recognisable alone, such as a
+    /// Compose file that only adds volumes.
     format: Option<Format>,
     /// Whether the file was named on the command line, as opposed to found in a folder.
     is_named: bool,
@@ -87,7 +90,8 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
                     display_name(&first.path),
                     format_description(Some(format))
                 );
-                // Compose files in one folder are as often alternatives as parts of one application.
+                // Compose files in one folder are as often alternatives as parts of one
+                // application.
                 ensure!(
                     file_format != Format::Compose || file.is_named,
                     "{}: name those to be merged, in their order",
@@ -110,7 +114,8 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     Ok(imported)
 }
 
-/// Reads each file in `sources` once, in order of first occurrence. Skips files with only blank lines, comments and document separators.
+/// Reads each file in `sources` once, in order of first occurrence. Skips files with only blank
+/// lines, comments and document separators.
 fn read(sources: &[String]) -> Result<Vec<File>> {
     let mut loaded = Vec::new();
     let mut seen_paths = BTreeSet::new();
@@ -120,7 +125,8 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
             if !seen_paths.insert(fs::canonicalize(&path).unwrap_or_else(|_| path.clone().into())) {
                 continue;
             }
-            // A file in an unsupported format is an error if it was named explicitly. If it was only found in a folder, it is skipped later.
+            // A file in an unsupported format is an error if it was named explicitly. If it was
+            // only found in a folder, it is skipped later.
             let content =
                 if path == *source { bytes(&path)? } else { read_all(&path, open_any(&path)?)? };
             let text = import::text(&content).with_context(|| display_name(&path))?.into_owned();

@@ -1,4 +1,5 @@
-//! Access to standard input. Commands read it through this module, so that none waits silently on a terminal.
+//! Access to standard input. Commands read it through this module, so that none waits silently on a
+//! terminal.
 
 use crate::cli::output;
 use crate::cli::output::guard::{self, Role};
@@ -11,12 +12,14 @@ const END_KEYS: &str = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" }
 /// The bytes of standard input that were read ahead, and whether they are the entire input.
 static PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
 
-/// Returns a reader of standard input from its first byte, including any bytes that were read ahead.
+/// Returns a reader of standard input from its first byte, including any bytes that were read
+/// ahead.
 pub fn stdin() -> impl BufRead {
     // The shell may have redirected standard input from a file, which must not be overwritten.
     guard::protect("/dev/stdin".as_ref(), Role::Input);
     if io::stdin().is_terminal() {
-        // Buffer the input, because a terminal signals end of file only once and a second read would block.
+        // Buffer the input, because a terminal signals end of file only once and a second read
+        // would block.
         is_stdin_within(TEXT_LIMIT as u64);
     }
     let (prefix, is_complete) =
@@ -24,7 +27,8 @@ pub fn stdin() -> impl BufRead {
     prefix.chain(io::stdin().lock().take(if is_complete { 0 } else { u64::MAX }))
 }
 
-/// Returns whether standard input has at most `max_bytes` bytes. If so, it is buffered and can be read repeatedly; otherwise it can be read only once.
+/// Returns whether standard input has at most `max_bytes` bytes. If so, it is buffered and can be
+/// read repeatedly; otherwise it can be read only once.
 pub fn is_stdin_within(max_bytes: u64) -> bool {
     let read = || {
         if io::stdin().is_terminal() {
@@ -39,7 +43,8 @@ pub fn is_stdin_within(max_bytes: u64) -> bool {
     PEEK.get_or_init(read).1
 }
 
-/// Asks a yes/no question and returns whether the user agreed. Returns `true` without asking if there is no terminal, as in a script.
+/// Asks a yes/no question and returns whether the user agreed. Returns `true` without asking if
+/// there is no terminal, as in a script.
 pub fn confirm(question: &str) -> bool {
     if !io::stdin().is_terminal() || !io::stderr().is_terminal() {
         return true;

@@ -20,7 +20,8 @@ pub(super) struct TableFile<'a> {
 }
 
 impl<'a> TableFile<'a> {
-    /// Opens `file`. Returns an error if it is recognised as another program's format that cannot hold `content`.
+    /// Opens `file`. Returns an error if it is recognised as another program's format that cannot
+    /// hold `content`.
     pub fn open(file: &'a str, content: TableContent) -> Result<Self> {
         let mut opened = Self { file, incoming: open_any(file)?, is_workbook: false, note: None };
         if opened.incoming.head().starts_with(ZIP_MAGIC) {
@@ -56,7 +57,8 @@ impl<'a> TableFile<'a> {
         Ok(import::text(&bytes).with_context(|| display_name(file))?.into_owned())
     }
 
-    /// Imports the rows of a table or a log. The note about the sheet becomes the first of the result's notes.
+    /// Imports the rows of a table or a log. The note about the sheet becomes the first of the
+    /// result's notes.
     pub fn import_rows(self, format: Format, map: &ColumnMap) -> Result<Contents> {
         let Self { file, incoming, note, .. } = self;
         let incoming = bounds::load_log(incoming).with_context(|| display_name(file))?;

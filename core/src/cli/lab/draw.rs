@@ -1,4 +1,5 @@
-//! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment as text (`switchyard run`).
+//! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment
+//! as text (`switchyard run`).
 
 use super::{Source, format_output, open, without_scenarios};
 use crate::cli::provenance::Provenance;
@@ -107,7 +108,8 @@ impl Draw {
     }
 }
 
-/// Runs an experiment and prints a description of its outcome. The JSON form also includes the full recording.
+/// Runs an experiment and prints a description of its outcome. The JSON form also includes the full
+/// recording.
 pub fn report_experiment(
     subject: &LabInput,
     provenance: &Provenance,
@@ -129,7 +131,9 @@ pub fn report_experiment(
     Ok(if caption.holds == Some(false) { ExitCode::from(EXIT_NO) } else { ExitCode::SUCCESS })
 }
 
-/// Returns the verdict for the JSON output. Eventual consistency has no mismatching operation of its own, so its `misfit` field is set to the first operation that is not linearizable. The model allows that operation, but released versions have always reported it.
+/// Returns the verdict for the JSON output. Eventual consistency has no mismatching operation of
+/// its own, so its `misfit` field is set to the first operation that is not linearizable. The model
+/// allows that operation, but released versions have always reported it.
 fn verdict(judged: &Judged) -> Option<Verdict> {
     let mut verdict = judged.verdict.clone()?;
     if let Some(history) = judged

@@ -1,4 +1,5 @@
-//! `switchyard futures`: finds when an outcome became inevitable, by sampling alternative continuations of a run.
+//! `switchyard futures`: finds when an outcome became inevitable, by sampling alternative
+//! continuations of a run.
 
 use super::{Source, condition, print, save};
 use anyhow::{Error, Result};
@@ -12,7 +13,8 @@ use switchyard_diagram::{Chance, Options, Scale, Theme, chances};
 pub struct Futures {
     #[command(flatten)]
     source: Source,
-    /// The outcome: a condition that the run meets, such as 'on deadline miss' [default: a property is violated; in a scenario without control nodes, p99 above 2 s. A note names it]
+    /// The outcome: a condition that the run meets, such as 'on deadline miss' [default: a property
+    /// is violated; in a scenario without control nodes, p99 above 2 s. A note names it]
     condition: Option<String>,
     /// The number of futures to sample from each moment, 1 to 10000
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=10_000))]

@@ -22,7 +22,9 @@ const DEFAULT_SEED_COUNT: u64 = 100_000;
 pub struct Hunt {
     #[command(flatten)]
     source: Source,
-    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale' [default: a property is violated; in a scenario without control nodes, p99 above 2 s. A note names it]
+    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale'
+    /// [default: a property is violated; in a scenario without control nodes, p99 above 2 s. A note
+    /// names it]
     condition: Option<String>,
     /// The maximum number of seeds to try [default: 100000; no limit with --time-limit]
     #[arg(long)]
@@ -98,7 +100,8 @@ impl Hunt {
         })
     }
 
-    /// Returns the counterexample with the lowest seed, if any, and the number of seeds tried. Until the time limit is reached, a thread skips only seeds above a known counterexample.
+    /// Returns the counterexample with the lowest seed, if any, and the number of seeds tried.
+    /// Until the time limit is reached, a thread skips only seeds above a known counterexample.
     fn search(
         &self,
         subject: &LabInput,

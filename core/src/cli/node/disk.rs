@@ -1,8 +1,9 @@
 //! The durable log of a node, in the format `switchyard_node_log` 1.
 //!
-//! The first record is an [`Image`] of the whole storage, including the latest snapshot. Each later record is a list of
-//! writes, appended and synced as a unit. At each start and after each snapshot, a file with a new image replaces the log by
-//! an atomic rename. An I/O error ends the node, because the state of a file is unknown after a failed sync.
+//! The first record is an [`Image`] of the whole storage, including the latest snapshot. Each later
+//! record is a list of writes, appended and synced as a unit. At each start and after each
+//! snapshot, a file with a new image replaces the log by an atomic rename. An I/O error ends the
+//! node, because the state of a file is unknown after a failed sync.
 
 use super::record::Codec;
 use super::wire::Members;
@@ -16,12 +17,14 @@ use std::path::{Path, PathBuf};
 use switchyard::consensus::Protocol as _;
 
 const VERSION: u32 = 1;
-/// The number of appended bytes after which the log is rewritten even without a snapshot, because elections add records without causing one.
+/// The number of appended bytes after which the log is rewritten even without a snapshot, because
+/// elections add records without causing one.
 const APPENDED_BYTES_MAX: usize = 16_000_000;
 
 pub struct Disk {
     path: PathBuf,
-    /// The in-memory copy of the log's content. Invariant: between calls, it equals the result of replaying the file.
+    /// The in-memory copy of the log's content. Invariant: between calls, it equals the result of
+    /// replaying the file.
     image: Image,
     writer: Writer,
     /// The held lock file. It is separate from the log, because the log file gets replaced.
@@ -192,7 +195,8 @@ fn create_folder(folder: &Path) -> io::Result<()> {
     missing.into_iter().try_for_each(sync_parent)
 }
 
-/// Makes the name of a file or folder durable. The standard library cannot sync a folder on Windows.
+/// Makes the name of a file or folder durable. The standard library cannot sync a folder on
+/// Windows.
 fn sync_parent(path: &Path) -> io::Result<()> {
     match path.parent() {
         Some(parent) if cfg!(unix) => File::open(parent)?.sync_all(),

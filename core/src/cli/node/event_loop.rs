@@ -1,6 +1,7 @@
 //! The event loops, which connect the server to standard input, standard output and a clock.
 //!
-//! The clock is real, unless `switchyard test` offers virtual time. The disk is real under both clocks.
+//! The clock is real, unless `switchyard test` offers virtual time. The disk is real under both
+//! clocks.
 
 use super::options::Config;
 use super::server::Server;
@@ -51,7 +52,8 @@ fn run_in_real_time(mut server: Server) -> Result<()> {
             Err(RecvTimeoutError::Disconnected) => break,
         };
         for (number, line) in first.into_iter().chain(receiver.try_iter()).take(BATCH_MAX) {
-            // The clock is read for each line, because the process may be paused in the middle of a batch.
+            // The clock is read for each line, because the process may be paused in the middle of a
+            // batch.
             server.handle(now(), number, parse(&line?))?;
         }
         print(&server.flush(now())?)?;
@@ -79,7 +81,8 @@ fn numbered_lines() -> impl Iterator<Item = (u64, Result<Vec<u8>>)> {
     (1..).zip(iter::from_fn(|| read_line().context("standard input cannot be read").transpose()))
 }
 
-/// Reads a line of standard input, truncated to `LINE_BYTES_MAX + 1` bytes. Returns `None` at the end of the input.
+/// Reads a line of standard input, truncated to `LINE_BYTES_MAX + 1` bytes. Returns `None` at the
+/// end of the input.
 fn read_line() -> io::Result<Option<Vec<u8>>> {
     let mut input = io::stdin().lock();
     let mut line = Vec::new();

@@ -1,7 +1,8 @@
 //! The host of the replica: it calls the handlers and performs their effects.
 //!
-//! A follower forwards a request to its leader once, and relays the answer. Nothing is proposed twice, so the store needs
-//! no client sessions. Messages leave only through [`Host::flush`], after the writes are durable.
+//! A follower forwards a request to its leader once, and relays the answer. Nothing is proposed
+//! twice, so the store needs no client sessions. Messages leave only through [`Host::flush`], after
+//! the writes are durable.
 
 use super::disk::Disk;
 use super::link::Link;
@@ -23,13 +24,14 @@ use switchyard::consensus::{
 use switchyard::ids::ReplicaId;
 use switchyard::rng::Rng;
 
-/// The number of uncommitted entries at which a leader refuses requests, which bounds its log during a partition.
+/// The number of uncommitted entries at which a leader refuses requests, which bounds its log
+/// during a partition.
 const UNCOMMITTED_MAX: u64 = 1_024;
 /// The request timeout, as a multiple of the longest election timeout.
 const REQUEST_TIMEOUT_FACTOR: u64 = 10;
 
-/// The payload of an ordered link. Forwarded requests use the link under every protocol, because a duplicate would be
-/// applied twice.
+/// The payload of an ordered link. Forwarded requests use the link under every protocol, because a
+/// duplicate would be applied twice.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Payload {
@@ -100,8 +102,9 @@ impl Host {
         &self.members
     }
 
-    /// Advances the clock and ends expired leases. The caller does this after each input arrives and before it is handled.
-    /// Only the election timer waits for [`Self::flush`], so that a heartbeat in the same batch can still reset it.
+    /// Advances the clock and ends expired leases. The caller does this after each input arrives
+    /// and before it is handled. Only the election timer waits for [`Self::flush`], so that a
+    /// heartbeat in the same batch can still reset it.
     pub fn advance(&mut self, now: Time) {
         self.now = self.now.max(now);
         self.fire_timers(|alarm| alarm != Alarm::Election);
@@ -127,7 +130,8 @@ impl Host {
         }
     }
 
-    /// Handles a message of the type `replica` or `link`. After an error, the message has had no effect.
+    /// Handles a message of the type `replica` or `link`. After an error, the message has had no
+    /// effect.
     pub fn on_peer_message(&mut self, mut envelope: Envelope) -> Result<()> {
         let from =
             self.members.replica_id(&envelope.src).context("the sender is not among node_ids")?;
@@ -158,7 +162,8 @@ impl Host {
         Ok(())
     }
 
-    /// Ends a batch: fires the due timers, syncs the log, and returns the messages that may now leave.
+    /// Ends a batch: fires the due timers, syncs the log, and returns the messages that may now
+    /// leave.
     pub fn flush(&mut self, now: Time) -> Result<Vec<Envelope>> {
         self.advance(now);
         self.fire_timers(|_| true);

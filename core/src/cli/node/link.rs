@@ -1,6 +1,10 @@
 //! An ordered link to one peer, over a network that loses, duplicates and reorders frames.
 //!
-//! Payloads arrive in order and at most once, even across restarts. The sender numbers them and retransmits them until they are acknowledged. Like a connection that breaks, a link drops payloads after a timeout or when either end restarts. Each frame carries the start counts (incarnation numbers) of both ends, so a restarted node accepts nothing that was meant for its predecessor.
+//! Payloads arrive in order and at most once, even across restarts. The sender numbers them and
+//! retransmits them until they are acknowledged. Like a connection that breaks, a link drops
+//! payloads after a timeout or when either end restarts. Each frame carries the start counts
+//! (incarnation numbers) of both ends, so a restarted node accepts nothing that was meant for its
+//! predecessor.
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
@@ -17,7 +21,8 @@ const UNKNOWN: u32 = 0;
 pub struct Frame<T> {
     sender_start: u32,
     receiver_start: u32,
-    /// The cumulative acknowledgement: the frame's sender no longer needs any payload below this sequence number.
+    /// The cumulative acknowledgement: the frame's sender no longer needs any payload below this
+    /// sequence number.
     ack: u64,
     /// The lowest sequence number that the frame's sender may still transmit.
     oldest: u64,
@@ -30,10 +35,12 @@ pub struct Link<T> {
     peer_start: u32,
     timeout: Duration,
     next_sequence: u64,
-    /// The payloads awaiting acknowledgement. Invariant: their sequence numbers are consecutive and end just below `next_sequence`.
+    /// The payloads awaiting acknowledgement. Invariant: their sequence numbers are consecutive and
+    /// end just below `next_sequence`.
     unacknowledged: VecDeque<Outgoing<T>>,
     next_expected: u64,
-    /// The payloads received early, by sequence number. Invariant: each is less than [`WINDOW`] after `next_expected`.
+    /// The payloads received early, by sequence number. Invariant: each is less than [`WINDOW`]
+    /// after `next_expected`.
     out_of_order: BTreeMap<u64, T>,
     owes_ack: bool,
 }
@@ -157,8 +164,9 @@ mod tests {
     const TIMEOUT: Duration = Duration(400);
     const PAYLOADS: u64 = 1_000;
 
-    /// Sends the numbers below [`PAYLOADS`] over a network that loses, duplicates and reorders, and returns those that
-    /// arrive. Before the time `outages_until`, there are also restarts and a partition.
+    /// Sends the numbers below [`PAYLOADS`] over a network that loses, duplicates and reorders, and
+    /// returns those that arrive. Before the time `outages_until`, there are also restarts and a
+    /// partition.
     fn transfer(seed: u64, outages_until: u64) -> Vec<u64> {
         let mut rng = Rng::stream(seed, "link");
         let mut ends = [Link::new(1, TIMEOUT), Link::new(1, TIMEOUT)];

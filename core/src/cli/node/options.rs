@@ -8,7 +8,8 @@ use std::path::PathBuf;
 use switchyard::consensus::{AnyParams, Consensus, ControlPolicy, Settings as _};
 use switchyard::policy::Family as _;
 
-/// The parameters that configure the simulated host rather than the protocol, and so cannot be set on a real node.
+/// The parameters that configure the simulated host rather than the protocol, and so cannot be set
+/// on a real node.
 const SIMULATOR_PARAMS: [&str; 3] = ["nodes", "sync", "sessions"];
 
 #[derive(Args)]
@@ -16,7 +17,8 @@ pub struct Options {
     /// The consensus protocol
     #[arg(long, value_name = "NAME", default_value = "raft", value_parser = protocol_names())]
     protocol: String,
-    /// Set a parameter of the protocol, such as reads=local; `switchyard list consensus` lists them. Repeatable
+    /// Set a parameter of the protocol, such as reads=local; `switchyard list consensus` lists
+    /// them. Repeatable
     #[arg(long = "set", value_name = "KEY=VALUE", value_parser = parse_setting)]
     settings: Vec<(String, Value)>,
     /// The folder for the log. The nodes of one cluster may share it
@@ -32,7 +34,8 @@ pub struct Config {
 
 impl Options {
     pub(super) fn config(&self) -> Result<Config> {
-        // The simulator's defaults follow the papers, in which Zab reads locally and VR has no disk.
+        // The simulator's defaults follow the papers, in which Zab reads locally and VR has no
+        // disk.
         let mut values = match self.protocol.as_str() {
             "zab" => json!({"reads": "log"}),
             "vr" => json!({"disk": true}),

@@ -1,7 +1,9 @@
-//! The framing of the log. A record is one line: a checksum in 8 hexadecimal digits, a space, and JSON.
+//! The framing of the log. A record is one line: a checksum in 8 hexadecimal digits, a space, and
+//! JSON.
 //!
-//! The checksum is the CRC-32 of this record's JSON and that of all records before it, so it also detects a record that
-//! is missing or out of order. A last line without a line break is a torn write. All other damage is corruption.
+//! The checksum is the CRC-32 of this record's JSON and that of all records before it, so it also
+//! detects a record that is missing or out of order. A last line without a line break is a torn
+//! write. All other damage is corruption.
 
 use anyhow::{Result, ensure};
 use crc::{CRC_32_ISO_HDLC, Crc, Digest};
@@ -28,7 +30,8 @@ impl Codec {
         // Reject empty JSON, for which the checksum of the previous record would match again.
         let is_intact = !json.is_empty() && prefix == self.next_prefix(json).as_bytes();
         if *last != b'\n' {
-            // A record of full length may have been acknowledged, so it must not be dropped as torn.
+            // A record of full length may have been acknowledged, so it must not be dropped as
+            // torn.
             ensure!(!is_intact, "the line break is damaged");
             return Ok(None);
         }

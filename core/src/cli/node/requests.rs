@@ -11,7 +11,8 @@ use switchyard::ids::ReplicaId;
 
 /// The maximum number of waiting requests. Further ones are refused.
 const PENDING_MAX: usize = 1_024;
-/// The number of request IDs reserved for each start of the node, so that an answer from before a restart matches no later request.
+/// The number of request IDs reserved for each start of the node, so that an answer from before a
+/// restart matches no later request.
 const IDS_PER_START: u64 = 1 << 40;
 
 pub enum Requester {
@@ -41,7 +42,8 @@ impl Requests {
         Ok(Self { pending: BTreeMap::new(), unused_ids: end - IDS_PER_START..end, timeout })
     }
 
-    /// Registers a request and returns its ID. Returns `requester` as the error if too many requests are waiting or no IDs remain.
+    /// Registers a request and returns its ID. Returns `requester` as the error if too many
+    /// requests are waiting or no IDs remain.
     pub fn insert(
         &mut self,
         now: Time,

@@ -15,7 +15,8 @@ use switchyard::policy;
 pub struct Server {
     config: Config,
     seed: u64,
-    /// The replica's host, or `None` until the `init` message provides the node's name, which determines the log file.
+    /// The replica's host, or `None` until the `init` message provides the node's name, which
+    /// determines the log file.
     host: Option<Host>,
     replies: Vec<Envelope>,
 }
@@ -25,7 +26,8 @@ impl Server {
         Self { config, seed, host: None, replies: Vec::new() }
     }
 
-    /// Handles a line of input. Invalid input gets an error reply or a note; only an unusable log is returned as an error.
+    /// Handles a line of input. Invalid input gets an error reply or a note; only an unusable log
+    /// is returned as an error.
     pub fn handle(&mut self, now: Time, line_number: u64, json: Result<Value>) -> Result<()> {
         let ignore = |error: Error| {
             let reason = output::escape_controls(&cut(&error.to_string(), 300));

@@ -1,14 +1,17 @@
-//! The replicated state machine: a map with the operations and error codes of Maelstrom's workload `lin-kv`.
+//! The replicated state machine: a map with the operations and error codes of Maelstrom's workload
+//! `lin-kv`.
 //!
-//! Keys and values are JSON, kept as canonical text. [`Command`] and [`Store`] are part of the log's format.
+//! Keys and values are JSON, kept as canonical text. [`Command`] and [`Store`] are part of the
+//! log's format.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard::consensus::RequestId;
 use switchyard::ids::ReplicaId;
 
-/// The limit on all keys and values together. A snapshot travels in one message, and `switchyard test` allows 4 MB for it.
-/// The limit decides which logged writes take effect, so changing it changes the meaning of existing logs.
+/// The limit on all keys and values together. A snapshot travels in one message, and
+/// `switchyard test` allows 4 MB for it. The limit decides which logged writes take effect, so
+/// changing it changes the meaning of existing logs.
 const STORE_BYTES_MAX: usize = 1_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -19,7 +22,8 @@ pub enum Operation {
     Cas { key: String, from: String, to: String },
 }
 
-/// An operation in the log. Its proposer recognizes it by the request id, and answers when it is applied.
+/// An operation in the log. Its proposer recognizes it by the request id, and answers when it is
+/// applied.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Command {
     pub proposer: ReplicaId,
@@ -36,7 +40,8 @@ pub enum Outcome {
     Error { code: u8, text: String },
 }
 
-/// Maelstrom's error codes. Every code except `Timeout` promises that the operation did not and will not happen.
+/// Maelstrom's error codes. Every code except `Timeout` promises that the operation did not and
+/// will not happen.
 #[derive(Clone, Copy)]
 pub enum ErrorCode {
     Timeout = 0,

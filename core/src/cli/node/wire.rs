@@ -96,7 +96,8 @@ impl ReturnAddress {
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Members {
     pub node_id: String,
-    /// The names of all nodes. Invariant: they are sorted and distinct, and include `node_id`. A name's index is its replica ID.
+    /// The names of all nodes. Invariant: they are sorted and distinct, and include `node_id`. A
+    /// name's index is its replica ID.
     pub node_ids: Vec<String>,
 }
 

@@ -1,6 +1,9 @@
 //! Refuses an output that would replace an input, a database or another output.
 //!
-//! The command line does not name all inputs: a sweep's plan refers to a scenario file, and a folder expands to its files. So each file is [protected](protect) when it is opened. The outputs are declared at the start, which makes a command fail when it opens such an input, and not after it has done its work.
+//! The command line does not name all inputs: a sweep's plan refers to a scenario file, and a
+//! folder expands to its files. So each file is [protected](protect) when it is opened. The outputs
+//! are declared at the start, which makes a command fail when it opens such an input, and not after
+//! it has done its work.
 
 use clap::ArgMatches;
 use std::collections::BTreeMap;
@@ -27,7 +30,8 @@ pub enum Role {
 
 /// Declares the output files of the command and its subcommands.
 pub fn declare_outputs(matches: &ArgMatches) {
-    // Clap repeats a global argument in the matches of each subcommand, so the innermost ones have all outputs.
+    // Clap repeats a global argument in the matches of each subcommand, so the innermost ones have
+    // all outputs.
     if let Some((_, inner)) = matches.subcommand() {
         return declare_outputs(inner);
     }
@@ -41,8 +45,8 @@ pub fn declare_outputs(matches: &ArgMatches) {
     paths.into_iter().for_each(|path| protect(path, Role::Output));
 }
 
-/// Records that the command uses `path` in this `role`. Exits with an error if the command also uses the file in another
-/// role, or if an output would replace any database.
+/// Records that the command uses `path` in this `role`. Exits with an error if the command also
+/// uses the file in another role, or if an output would replace any database.
 pub fn protect(path: &Path, role: Role) {
     let Some(id) = FileId::new(path) else { return };
     let mut files = FILES.lock().unwrap_or_else(PoisonError::into_inner);
@@ -58,7 +62,8 @@ pub fn protect(path: &Path, role: Role) {
     }
 }
 
-/// Prints `reason` and exits. Returning an error would not do, because the code that reads folders skips files with errors.
+/// Prints `reason` and exits. Returning an error would not do, because the code that reads folders
+/// skips files with errors.
 fn refuse(reason: &str) -> ! {
     super::eprint_line(super::escape_controls(&format!(
         "error: {reason}: choose another output file"
@@ -90,7 +95,8 @@ enum FileId {
 }
 
 impl FileId {
-    /// Identifies a regular file, which need not exist yet. Returns `None` for a device or a pipe, which has no content to lose.
+    /// Identifies a regular file, which need not exist yet. Returns `None` for a device or a pipe,
+    /// which has no content to lose.
     fn new(path: &Path) -> Option<Self> {
         match fs::metadata(path) {
             Ok(metadata) if !metadata.is_file() => None,

@@ -1,4 +1,5 @@
-//! Writes a file under a temporary name and then renames it, so that a failure leaves the old file intact.
+//! Writes a file under a temporary name and then renames it, so that a failure leaves the old file
+//! intact.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
@@ -20,8 +21,8 @@ pub struct Replacement {
 }
 
 impl Replacement {
-    /// Begins to replace `path`, or the file that it links to. Returns `None` if `path` has to be written in place, because
-    /// it is a device, a pipe, an open descriptor or a link to nothing.
+    /// Begins to replace `path`, or the file that it links to. Returns `None` if `path` has to be
+    /// written in place, because it is a device, a pipe, an open descriptor or a link to nothing.
     pub fn new(path: &Path) -> io::Result<Option<Self>> {
         let is_descriptor = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc"]
             .iter()
@@ -42,7 +43,8 @@ impl Replacement {
                         ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem
                     ) =>
             {
-                // The folder is not writable, so write elsewhere and later copy the finished file over the old one.
+                // The folder is not writable, so write elsewhere and later copy the finished file
+                // over the old one.
                 create_temporary(&std::env::temp_dir())?
             }
             created => created?,
@@ -68,7 +70,8 @@ impl Write for Replacement {
             if matches!(failure.error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) {
                 return Err(failure.error);
             }
-            // A mount point, as in a container, cannot be renamed over. Neither can a file in a read-only folder.
+            // A mount point, as in a container, cannot be renamed over. Neither can a file in a
+            // read-only folder.
             let mut finished = File::open(self.temp_path.insert(failure.path))?;
             io::copy(&mut finished, &mut File::create(&self.target)?)?;
         }

@@ -1,4 +1,5 @@
-//! Signal handling: removes the temporary output file and kills child processes on `SIGINT`, `SIGTERM`, `SIGHUP` or `SIGQUIT`.
+//! Signal handling: removes the temporary output file and kills child processes on `SIGINT`,
+//! `SIGTERM`, `SIGHUP` or `SIGQUIT`.
 
 #![allow(unsafe_code)] // the standard library has no signals
 
@@ -10,7 +11,8 @@ use std::ffi::{CString, OsStr, c_char, c_int};
 use std::ptr;
 use std::sync::atomic::{AtomicPtr, Ordering::SeqCst};
 
-/// The path of the file to remove on a signal, or null. The string is never freed, because a handler may read it at any time.
+/// The path of the file to remove on a signal, or null. The string is never freed, because a
+/// handler may read it at any time.
 static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
 
 /// Registers `file` for removal on a signal, replacing any file registered earlier.
@@ -23,7 +25,8 @@ pub fn remove_on_signal(file: &OsStr) {
 /// Installs the signal handlers. A signal that is ignored, as under `nohup`, stays ignored.
 fn handle_signals() {
     for signal in [libc::SIGINT, libc::SIGTERM, libc::SIGHUP, libc::SIGQUIT] {
-        // SAFETY: an all-zero `sigaction` is valid, and with a null new action the first call only reads. `on_signal` calls only async-signal-safe functions.
+        // SAFETY: an all-zero `sigaction` is valid, and with a null new action the first call only
+        // reads. `on_signal` calls only async-signal-safe functions.
         unsafe {
             let mut old: libc::sigaction = std::mem::zeroed();
             if libc::sigaction(signal, ptr::null(), &raw mut old) == 0
@@ -35,7 +38,8 @@ fn handle_signals() {
     }
 }
 
-/// Cleans up and then terminates the process with the same signal, so that an enclosing shell loop stops too.
+/// Cleans up and then terminates the process with the same signal, so that an enclosing shell loop
+/// stops too.
 extern "C" fn on_signal(signal: c_int) {
     kill_groups();
     let file = FILE.load(SeqCst);
@@ -49,7 +53,8 @@ extern "C" fn on_signal(signal: c_int) {
         libc::pthread_sigmask(libc::SIG_SETMASK, &raw const blocked, ptr::null_mut());
         libc::signal(signal, libc::SIG_DFL);
         libc::raise(signal);
-        // Exit explicitly, because a container's PID 1 survives signals for which it has no handler.
+        // Exit explicitly, because a container's PID 1 survives signals for which it has no
+        // handler.
         libc::_exit(128 + signal);
     }
 }

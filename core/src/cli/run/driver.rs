@@ -1,4 +1,5 @@
-//! Runs a simulation (`World`) to its end, pausing regularly to update the progress bar, the database and the metrics.
+//! Runs a simulation (`World`) to its end, pausing regularly to update the progress bar, the
+//! database and the metrics.
 
 use crate::cli::input::SharedRun;
 use crate::cli::store::StoreWriter;
@@ -12,7 +13,8 @@ use switchyard::predicate::{EventCategories, Predicate};
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// The number of steps between progress updates. It must be less than the number of steps for which the world retains task names.
+/// The number of steps between progress updates. It must be less than the number of steps for which
+/// the world retains task names.
 const PROGRESS_STEPS: u64 = 1_000;
 
 pub struct RunDriver {
@@ -24,7 +26,8 @@ pub struct RunDriver {
     pub stop_condition: Option<Predicate>,
     /// Whether the run has been stopped early.
     pub stopped: bool,
-    /// Whether only the output depends on the rest of the run, so that the run may stop when the output pipe closes.
+    /// Whether only the output depends on the rest of the run, so that the run may stop when the
+    /// output pipe closes.
     pub stops_on_closed_pipe: bool,
     pub store_writer: Option<StoreWriter>,
     pub monitor: Monitor,
@@ -57,7 +60,8 @@ impl RunDriver {
         Ok(self.world.check_scripts()?)
     }
 
-    /// Returns whether continuing would have no visible effect, because only the output matters and its pipe is closed.
+    /// Returns whether continuing would have no visible effect, because only the output matters and
+    /// its pipe is closed.
     pub fn is_abandoned(&self) -> bool {
         self.stops_on_closed_pipe && output::is_pipe_closed()
     }
@@ -78,7 +82,8 @@ impl RunDriver {
             .next_sample()
             .filter(|sample_time| *sample_time < to.min(self.world.until()))
         {
-            // If the run has no fixed end, the clock must not advance past its last step, because metrics are computed over the run's duration.
+            // If the run has no fixed end, the clock must not advance past its last step, because
+            // metrics are computed over the run's duration.
             while !self.stopped
                 && let Some(next) = self.world.next_time().filter(|next| *next <= sample_time)
             {

@@ -1,16 +1,20 @@
-//! Serves a page that opens local files in the site as if they had been dragged and dropped: recordings in the laboratory page, and other files in the playground page. Each of those two forwards files meant for the other. The page works from any folder of the site.
+//! Serves a page that opens local files in the site as if they had been dragged and dropped:
+//! recordings in the laboratory page, and other files in the playground page. Each of those two
+//! forwards files meant for the other. The page works from any folder of the site.
 
 use std::path::PathBuf;
 use switchyard_serve::Reply;
 
 pub const PAGE: &str = "open.html";
-/// The name and source of the page's script. It is served at the site's root, because it imports the site's `handover.js`.
+/// The name and source of the page's script. It is served at the site's root, because it imports
+/// the site's `handover.js`.
 pub const SCRIPT: (&str, &str) = ("open.js", include_str!("open.js"));
 const HTML: &str =
     "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"color-scheme\" content=\"light dark\">
 <title>Switchyard</title><link rel=\"icon\" href=\"/logo.svg\"><script type=\"module\" src=\"/open.js\"></script><body>";
 
-/// Returns the response for `path`, which is relative to the page's folder. Entries of `files` that do not exist are omitted.
+/// Returns the response for `path`, which is relative to the page's folder. Entries of `files` that
+/// do not exist are omitted.
 pub fn reply(files: &[PathBuf], path: &str) -> Option<Reply> {
     let mut files = files.iter().filter(|file| file.is_file());
     match path {

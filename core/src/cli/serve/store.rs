@@ -1,6 +1,8 @@
-//! Serves the results directory ("store") of `switchyard test` as a table of runs, like Maelstrom's `serve` command.
+//! Serves the results directory ("store") of `switchyard test` as a table of runs, like Maelstrom's
+//! `serve` command.
 //!
-//! A run is a folder `WORKLOAD/TIMESTAMP` that contains a recording. Only the files that a run writes are served, and symbolic links are not followed, because a store may come from a student.
+//! A run is a folder `WORKLOAD/TIMESTAMP` that contains a recording. Only the files that a run
+//! writes are served, and symbolic links are not followed, because a store may come from a student.
 
 use super::files;
 use serde_json::{Value, json};
@@ -26,7 +28,8 @@ pub struct Store(PathBuf);
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Run {
     timestamp: String,
-    /// The suffix that distinguishes runs of a workload started in the same second. `None` for the first.
+    /// The suffix that distinguishes runs of a workload started in the same second. `None` for the
+    /// first.
     number: Option<u32>,
     workload: String,
     /// The name of the run's folder.
@@ -129,7 +132,8 @@ fn log_names(run: &Path) -> Vec<String> {
     names
 }
 
-/// Returns whether the file type of `path` satisfies `kind`. A symbolic link counts as neither a file nor a folder.
+/// Returns whether the file type of `path` satisfies `kind`. A symbolic link counts as neither a
+/// file nor a folder.
 fn has_file_type(path: &Path, kind: fn(&FileType) -> bool) -> bool {
     path.symlink_metadata().is_ok_and(|metadata| kind(&metadata.file_type()))
 }
@@ -150,7 +154,8 @@ fn read_tail(results: &Path) -> Option<String> {
     Some(String::from_utf8_lossy(&tail).into_owned())
 }
 
-/// Returns the last value of `key` in `tail`: `true`, `false` or `unknown`. The overall verdicts come last in `results.edn`, after those of the individual checks.
+/// Returns the last value of `key` in `tail`: `true`, `false` or `unknown`. The overall verdicts
+/// come last in `results.edn`, after those of the individual checks.
 fn value_of<'a>(key: &str, tail: &'a str) -> Option<&'a str> {
     tail.rsplit_once(key)?.1.trim_start_matches(':').split([',', '}']).next()
 }

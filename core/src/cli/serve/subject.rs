@@ -1,6 +1,8 @@
-//! The item that `switchyard serve` opens. A built-in name or a link becomes part of the URL; a file or a directory of test results gets a dedicated page.
+//! The item that `switchyard serve` opens. A built-in name or a link becomes part of the URL; a
+//! file or a directory of test results gets a dedicated page.
 //!
-//! Files are re-read for each request, and are sent without the CORS header that lets other origins read the site.
+//! Files are re-read for each request, and are sent without the CORS header that lets other origins
+//! read the site.
 
 use super::files;
 use super::store::{self, Store};
@@ -62,7 +64,8 @@ impl Subject {
             Self::Page(_) => return None,
             _ if path == files::SCRIPT.0 => Reply::text(path, files::SCRIPT.1),
             Self::File(file) => {
-                // Also serve SQLite's write-ahead log, which holds a database's latest transactions.
+                // Also serve SQLite's write-ahead log, which holds a database's latest
+                // transactions.
                 let mut log = file.clone().into_os_string();
                 log.push("-wal");
                 files::reply(&[file.clone(), log.into()], path)?

@@ -19,7 +19,9 @@ pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Resul
     transaction.commit().map(|()| run)
 }
 
-/// Inserts `batch` and updates the run's progress from `before` to `now`. Returns `false` and writes nothing if the run was deleted meanwhile, because its number may now belong to another run.
+/// Inserts `batch` and updates the run's progress from `before` to `now`. Returns `false` and
+/// writes nothing if the run was deleted meanwhile, because its number may now belong to another
+/// run.
 pub fn batch(
     db: &mut Connection,
     run: i64,
@@ -65,7 +67,8 @@ struct Rows<'a> {
 }
 
 impl Rows<'_> {
-    /// Inserts the rows, `rows_per_statement` at a time. A column that is constant across all rows is bound only once; in a simple run, that applies to more than half of the task columns.
+    /// Inserts the rows, `rows_per_statement` at a time. A column that is constant across all rows
+    /// is bound only once; in a simple run, that applies to more than half of the task columns.
     fn insert(&self, db: &Connection, run: i64, rows_per_statement: usize) -> Result<()> {
         let first = self.rows.start;
         let width = self.table.width();

@@ -1,6 +1,8 @@
-//! Numbering, inserting and deleting runs and sweeps in a database that users may also edit with SQL.
+//! Numbering, inserting and deleting runs and sweeps in a database that users may also edit with
+//! SQL.
 //!
-//! Deletes do not cascade, so a user's `DELETE FROM runs` leaves the run's other rows behind. A user may also have added columns to a table.
+//! Deletes do not cascade, so a user's `DELETE FROM runs` leaves the run's other rows behind. A
+//! user may also have added columns to a table.
 
 use rusqlite::{Connection, Result, TransactionBehavior};
 use switchyard::export::database::Table;
@@ -24,7 +26,8 @@ impl RowOwner {
         }
     }
 
-    /// Returns a number that no row uses, so that a new run or sweep inherits no orphaned rows. The number stays free until the caller's transaction ends.
+    /// Returns a number that no row uses, so that a new run or sweep inherits no orphaned rows. The
+    /// number stays free until the caller's transaction ends.
     pub fn next_number(self, db: &Connection) -> Result<i64> {
         let mut last = 0_i64;
         for table in self.tables(db)? {
@@ -70,7 +73,8 @@ impl RowOwner {
     }
 }
 
-/// Returns `table` with the names of its first `columns` columns, such as `claims ("run", "figure")`. This excludes columns that a user appended with `ALTER TABLE`.
+/// Returns `table` with the names of its first `columns` columns, such as
+/// `claims ("run", "figure")`. This excludes columns that a user appended with `ALTER TABLE`.
 pub fn insert_target(db: &Connection, table: &str, columns: usize) -> Result<String> {
     let mut query =
         db.prepare_cached("SELECT format('\"%w\"', name) FROM pragma_table_info(?) ORDER BY cid")?;
@@ -79,7 +83,8 @@ pub fn insert_target(db: &Connection, table: &str, columns: usize) -> Result<Str
     Ok(if names.is_empty() { table.to_owned() } else { format!("{table} ({})", names.join(", ")) })
 }
 
-/// Returns the SQL after `INSERT INTO` for one row, with a parameter for each of the first `columns` columns.
+/// Returns the SQL after `INSERT INTO` for one row, with a parameter for each of the first
+/// `columns` columns.
 pub fn single_row_sql(db: &Connection, table: &str, columns: usize) -> Result<String> {
     Ok(format!("{} VALUES ({})", insert_target(db, table, columns)?, vec!["?"; columns].join(", ")))
 }

@@ -1,4 +1,5 @@
-//! Stores a run in the database while it executes: the simulation thread converts events to rows, and a writer thread inserts them.
+//! Stores a run in the database while it executes: the simulation thread converts events to rows,
+//! and a writer thread inserts them.
 
 use super::insert;
 use crate::cli::wall_clock::Stopwatch;
@@ -12,7 +13,8 @@ use switchyard::scenario::Additions;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// The size at which a batch is sent to the writer thread, about 3,000 tasks. The writer is idle until the first batch, and finishes after the last.
+/// The size at which a batch is sent to the writer thread, about 3,000 tasks. The writer is idle
+/// until the first batch, and finishes after the last.
 const BATCH_BYTES_MAX: usize = 1 << 20;
 /// The age at which a batch is sent even if it is not full.
 const BATCH_AGE_MAX: Duration = Duration::from_millis(500);
@@ -30,7 +32,8 @@ pub struct StoreWriter {
 
 struct Writer {
     batches: SyncSender<(Batch, Reached)>,
-    /// Written batches, returned empty for reuse. Fresh memory would cost a page fault every twelve tasks.
+    /// Written batches, returned empty for reuse. Fresh memory would cost a page fault every twelve
+    /// tasks.
     recycled: Receiver<Batch>,
     thread: JoinHandle<Result<()>>,
 }
@@ -70,7 +73,8 @@ impl StoreWriter {
         })
     }
 
-    /// Sends the current batch to the writer if it is large or old enough. Must be called between simulation steps, at least once every 1,000 steps.
+    /// Sends the current batch to the writer if it is large or old enough. Must be called between
+    /// simulation steps, at least once every 1,000 steps.
     pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.gather(world);
         let is_old = self.since_metrics.elapsed() >= BATCH_AGE_MAX;

@@ -1,4 +1,5 @@
-//! The result of a sweep as SVG: for each metric, a row per setting with its mean as a dot and its interval as a line.
+//! The result of a sweep as SVG: for each metric, a row per setting with its mean as a dot and its
+//! interval as a line.
 
 use super::conclusion::{Comparison, Conclusion};
 use super::report;

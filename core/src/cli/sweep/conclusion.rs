@@ -1,6 +1,9 @@
-//! The result of a sweep: means with Student's 95 % confidence intervals, and differences paired by seed.
+//! The result of a sweep: means with Student's 95 % confidence intervals, and differences paired by
+//! seed.
 //!
-//! Settings share their seeds, and so their tasks (common random numbers). The confidence interval of a difference is computed from the per-seed differences, which vary far less than the metrics themselves (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
+//! Settings share their seeds, and so their tasks (common random numbers). The confidence interval
+//! of a difference is computed from the per-seed differences, which vary far less than the metrics
+//! themselves (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
 
 use super::metric::Metric;
 use super::trials::Trials;
@@ -12,29 +15,34 @@ use switchyard::export::database::interval::numbers;
 use switchyard::export::database::{Design, WORK_TABLES};
 use switchyard::race::{Better, Estimate, Gaps, Percentiles, Unit, Work, shortfalls};
 
-/// The minimum number of seeds before stopping early. Fewer give too poor an estimate of the variance.
+/// The minimum number of seeds before stopping early. Fewer give too poor an estimate of the
+/// variance.
 const SEEDS_MIN: usize = 20;
 
 #[derive(Serialize)]
 pub struct Conclusion<'a> {
     pub design: &'a Design,
-    /// The number of seeds used. It is lower than planned if the confidence intervals became narrow enough earlier.
+    /// The number of seeds used. It is lower than planned if the confidence intervals became narrow
+    /// enough earlier.
     pub seeds: usize,
     pub comparisons: Vec<Comparison<'a>>,
     /// The number of trials with an unmet expectation.
     pub unmet: usize,
     /// A description of the first trial with an unmet expectation.
     pub first_unmet: Option<String>,
-    /// The number of seeds with which each setting meets the expectations. Empty if the expectations disqualify no setting.
+    /// The number of seeds with which each setting meets the expectations. Empty if the
+    /// expectations disqualify no setting.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub met: Vec<usize>,
-    /// The work totals of each setting that leaves too much work undone, and `None` for the other settings.
+    /// The work totals of each setting that leaves too much work undone, and `None` for the other
+    /// settings.
     pub shortfalls: Vec<Option<Work>>,
     #[serde(skip)]
     pub has_percentiles: bool,
 }
 
-/// The rule for choosing a winner if no setting meets the expectations with every seed. If some setting does, those that do not can never win.
+/// The rule for choosing a winner if no setting meets the expectations with every seed. If some
+/// setting does, those that do not can never win.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Expectations {
     /// No setting wins.
@@ -53,7 +61,8 @@ pub struct Comparison<'a> {
     /// Whether the metric is a utilisation that includes the CPU reserved by containers.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_reserved: bool,
-    /// The baseline setting: the one with the best mean among those eligible to win, or the first of them if the metric has no better direction.
+    /// The baseline setting: the one with the best mean among those eligible to win, or the first
+    /// of them if the metric has no better direction.
     pub against: &'a str,
     /// The baseline setting, if it is significantly better than every other eligible setting.
     pub winner: Option<&'a str>,
@@ -73,15 +82,18 @@ pub struct Row<'a> {
     /// Whether the setting is disqualified on this metric, because it leaves too much work undone.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_barred: bool,
-    /// Whether the setting is disqualified on all metrics, because it fails the expectations with some seed.
+    /// Whether the setting is disqualified on all metrics, because it fails the expectations with
+    /// some seed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fails_expectations: bool,
-    /// The counts of seeds with an infinite or missing value. Any such seed disqualifies the setting on this metric.
+    /// The counts of seeds with an infinite or missing value. Any such seed disqualifies the
+    /// setting on this metric.
     #[serde(skip_serializing_if = "Gaps::is_empty")]
     pub gaps: Gaps,
 }
 
-/// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each 10 % above the last, so that the stopping point does not depend on threads, parts or interruptions.
+/// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each 10 % above the
+/// last, so that the stopping point does not depend on threads, parts or interruptions.
 pub struct StoppingRule<'a> {
     design: &'a Design,
     seeds: usize,
@@ -128,12 +140,14 @@ impl<'a> StoppingRule<'a> {
     }
 }
 
-/// Computes the result of a sweep with [`Expectations::Required`], or returns `None` if trials are missing.
+/// Computes the result of a sweep with [`Expectations::Required`], or returns `None` if trials are
+/// missing.
 pub fn from_trials<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
     from_trials_with(design, trials, Expectations::Required)
 }
 
-/// Computes the result of a sweep under the given `expectations` rule, or returns `None` if trials are missing.
+/// Computes the result of a sweep under the given `expectations` rule, or returns `None` if trials
+/// are missing.
 pub fn from_trials_with<'a>(
     design: &'a Design,
     trials: &Trials,

@@ -1,4 +1,5 @@
-//! Generates an indexed Kubernetes Job for a sweep. A ConfigMap carries the plan, and each part writes its own database on a shared volume.
+//! Generates an indexed Kubernetes Job for a sweep. A ConfigMap carries the plan, and each part
+//! writes its own database on a shared volume.
 
 use super::plan::LoadedSweep;
 use crate::cli::memory;
@@ -19,7 +20,8 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         plan.len() + sweep.scenario.len() < CONFIG_BYTES,
         "the scenario is too large for a ConfigMap, which holds 1 MiB"
     );
-    // A Job is immutable, so a different number of seeds or parts needs a new Job and ConfigMap. The databases' names omit both numbers, so that the new Job finds the completed trials.
+    // A Job is immutable, so a different number of seeds or parts needs a new Job and ConfigMap.
+    // The databases' names omit both numbers, so that the new Job finds the completed trials.
     let name = format!("switchyard-{key}-{}-{parts}", sweep.design.seeds);
     let metadata = json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";

@@ -1,4 +1,5 @@
-//! `switchyard merge`: combines the sweeps of several databases into one. A trial that occurs in several is counted once.
+//! `switchyard merge`: combines the sweeps of several databases into one. A trial that occurs in
+//! several is counted once.
 
 use super::conclusion;
 use super::trials::{self, Trials};

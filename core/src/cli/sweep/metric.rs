@@ -1,4 +1,5 @@
-//! The metrics that a sweep can compare: the standard ones of `switchyard race`, and any that a scenario's `expect` section accepts.
+//! The metrics that a sweep can compare: the standard ones of `switchyard race`, and any that a
+//! scenario's `expect` section accepts.
 
 use anyhow::{Result, anyhow};
 use switchyard::expect;
@@ -16,7 +17,8 @@ pub enum Metric {
 }
 
 impl Metric {
-    /// Returns the metric for a stored key. Unknown keys are accepted, because the database may come from a version with more metrics.
+    /// Returns the metric for a stored key. Unknown keys are accepted, because the database may
+    /// come from a version with more metrics.
     pub fn from_key(key: &str) -> Self {
         let definition = FIGURES
             .iter()
@@ -24,7 +26,8 @@ impl Metric {
         definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
-    /// Parses a metric name from a plan. Returns an error unless it is a standard metric or one that `scenario` provides.
+    /// Parses a metric name from a plan. Returns an error unless it is a standard metric or one
+    /// that `scenario` provides.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
         let metric = Self::from_key(name);
         match (&metric, scenario.has_metric(&released_name(name))) {
@@ -41,7 +44,8 @@ impl Metric {
         }
     }
 
-    /// Returns the key stored in a sweep's design. A standard metric uses its originally released name, so that both of its spellings identify the same sweep.
+    /// Returns the key stored in a sweep's design. A standard metric uses its originally released
+    /// name, so that both of its spellings identify the same sweep.
     pub fn key(&self) -> &str {
         match self {
             Self::Standard(definition) => definition.key,
@@ -53,7 +57,8 @@ impl Metric {
         if let Self::Standard(definition) = self { definition.plain_key() } else { self.key() }
     }
 
-    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only latencies, waits and failover times are known to be better when lower.
+    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only
+    /// latencies, waits and failover times are known to be better when lower.
     pub fn unit_and_direction(&self) -> (Unit, Better) {
         let is_statistic = |name: &str| {
             [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
@@ -72,7 +77,8 @@ impl Metric {
         }
     }
 
-    /// Returns whether the undone work in `shortfall` disqualifies a setting from winning on this metric.
+    /// Returns whether the undone work in `shortfall` disqualifies a setting from winning on this
+    /// metric.
     pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
         match self {
             Self::Standard(definition) => definition.disqualifies(shortfall),

@@ -14,7 +14,8 @@ use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::{self, RunConfig};
 
-/// The extra memory in bytes allowed for each trial's result, and for each task listed in each setting's scenario.
+/// The extra memory in bytes allowed for each trial's result, and for each task listed in each
+/// setting's scenario.
 const ITEM_BYTES: u64 = 1_000;
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -33,7 +34,8 @@ struct Plan {
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     stop: Option<Stop>,
-    /// The sources of script files by file name, so that the plan can be sent to another machine without them.
+    /// The sources of script files by file name, so that the plan can be sent to another machine
+    /// without them.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     scripts: BTreeMap<String, String>,
 }
@@ -69,7 +71,8 @@ impl LoadedSweep {
         read().with_context(|| name.to_owned())
     }
 
-    /// Returns the plan serialised for another machine, where the scenario must be next to it as `scenario.yaml`.
+    /// Returns the plan serialised for another machine, where the scenario must be next to it as
+    /// `scenario.yaml`.
     pub fn portable_plan(&self) -> Result<String> {
         let title = self.design.title.clone();
         let scenario = "scenario.yaml".to_owned();
@@ -160,7 +163,8 @@ impl LoadedSweep {
     }
 }
 
-/// Expands the values of one varied field: either a range such as `5..9`, or a list that may contain such ranges.
+/// Expands the values of one varied field: either a range such as `5..9`, or a list that may
+/// contain such ranges.
 fn values(spec: &Value) -> Option<Vec<Value>> {
     let range = |value: &Value| {
         Some(
@@ -217,7 +221,8 @@ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
     Ok(settings)
 }
 
-/// Builds a setting from field paths and values, with the same path syntax and naming as `switchyard race`.
+/// Builds a setting from field paths and values, with the same path syntax and naming as
+/// `switchyard race`.
 fn setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
     let overrides: Vec<_> = overrides.map(|(path, value)| format!("{path}={value}")).collect();
     race::setting(&if overrides.is_empty() { "as-is".to_owned() } else { overrides.join(",") })
@@ -228,7 +233,8 @@ fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
     setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
 }
 
-/// Returns `base` with `setting` applied. As in `switchyard race`, the scenario's scripted events may not replace a policy that the setting chooses.
+/// Returns `base` with `setting` applied. As in `switchyard race`, the scenario's scripted events
+/// may not replace a policy that the setting chooses.
 fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     let mut config = if setting.sets.is_empty() {
         base.clone()

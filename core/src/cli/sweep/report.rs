@@ -43,7 +43,8 @@ pub fn text(conclusion: &Conclusion) -> String {
     text + &expectation_lines(conclusion)
 }
 
-/// Returns a note that explains why `row` cannot win, or that its difference is not significant. `seeds` is the number of seeds used.
+/// Returns a note that explains why `row` cannot win, or that its difference is not significant.
+/// `seeds` is the number of seeds used.
 fn row_note(row: &Row, seeds: usize) -> String {
     match row.difference {
         _ if row.gaps.infinite > 0 => {
@@ -67,7 +68,8 @@ fn percentile_table(comparison: &Comparison) -> String {
     output::table(["setting", median, p99, max], comparison.rows.iter().map(line))
 }
 
-/// Returns lines that list the settings that meet the expectations with every seed, and those that do so with only some.
+/// Returns lines that list the settings that meet the expectations with every seed, and those that
+/// do so with only some.
 fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> String {
     let settings = || design.settings.iter().map(|setting| setting.name.as_str()).zip(met);
     let always: Vec<_> =
@@ -126,7 +128,8 @@ pub fn headline(comparison: &Comparison) -> String {
     format!("{}{unit}{verdict}", Metric::from_key(comparison.figure).plain_key())
 }
 
-/// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone, a final `undone` column holds that fraction, from 0 to 1.
+/// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone,
+/// a final `undone` column holds that fraction, from 0 to 1.
 pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let header = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";

@@ -1,6 +1,8 @@
-//! Runs a sweep as a Slurm job array. Each invocation takes the next step: it submits the array, reports that it is still running, or merges its results.
+//! Runs a sweep as a Slurm job array. Each invocation takes the next step: it submits the array,
+//! reports that it is still running, or merges its results.
 //!
-//! Each part has a separate database, which is read only while no part is running, because SQLite's write-ahead log does not work across hosts.
+//! Each part has a separate database, which is read only while no part is running, because SQLite's
+//! write-ahead log does not work across hosts.
 
 mod array;
 
@@ -55,7 +57,8 @@ pub(super) fn advance_job(
             previous_job.job,
             describe_log(&folder, &parts)
         );
-        // Fail if the job made no progress. Otherwise a polling loop would resubmit a failing job forever.
+        // Fail if the job made no progress. Otherwise a polling loop would resubmit a failing job
+        // forever.
         ensure!(
             trials.completed_count() != previous_job.trials,
             "{failure_message}\nthe job added no trial, so only the next call submits them again"
@@ -103,7 +106,9 @@ fn describe_log(folder: &Path, parts: &BTreeSet<usize>) -> String {
 
 fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
     let limit = memory::limit_flag().map(|flag| format!(" {flag}")).unwrap_or_default();
-    // Slurm expands patterns in the whole output path, including the folder, so redirect in the shell if the folder has special characters. Otherwise prefer Slurm's log, which also records why a job was killed.
+    // Slurm expands patterns in the whole output path, including the folder, so redirect in the
+    // shell if the folder has special characters. Otherwise prefer Slurm's log, which also records
+    // why a job was killed.
     let (output, redirection) = if folder.to_string_lossy().contains(['%', '\\']) {
         ("/dev/null", r#" >>"part-$SLURM_ARRAY_TASK_ID.log" 2>&1"#)
     } else {

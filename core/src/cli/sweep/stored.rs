@@ -59,7 +59,8 @@ pub fn table(db: &Connection) -> Result<String> {
     })
 }
 
-/// Prints a note for each stored sweep that differs from `design` only in the program version. Its trials are not reused, because results may differ between versions.
+/// Prints a note for each stored sweep that differs from `design` only in the program version. Its
+/// trials are not reused, because results may differ between versions.
 pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &str) -> Result<()> {
     for (number, mut other, text) in trials::sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());

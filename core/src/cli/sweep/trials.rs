@@ -14,12 +14,15 @@ pub struct Trial {
     pub unmet_expectations: Option<String>,
     /// The value of each metric, in the design's order.
     pub values: Vec<Option<f64>>,
-    /// The totals of offered and undone work, or `None` if the trial was stored by a version without the `trial_work` table.
+    /// The totals of offered and undone work, or `None` if the trial was stored by a version
+    /// without the `trial_work` table.
     pub work: Option<Work>,
 }
 
 impl Trial {
-    /// Returns whether both trials could be the same run. `work` is ignored, because it follows from the run and one trial may lack it. The wording of unmet expectations is ignored, because it differs between versions.
+    /// Returns whether both trials could be the same run. `work` is ignored, because it follows
+    /// from the run and one trial may lack it. The wording of unmet expectations is ignored,
+    /// because it differs between versions.
     pub fn agrees_with(&self, other: &Self) -> bool {
         (self.fingerprint, self.unmet_expectations.is_some(), &self.values)
             == (other.fingerprint, other.unmet_expectations.is_some(), &other.values)
@@ -51,7 +54,8 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     query.query_map([], |row| row.try_into())?.map(read).collect()
 }
 
-/// Returns the number and design of the stored sweep whose trials can be reused for `design` and `scenario`.
+/// Returns the number and design of the stored sweep whose trials can be reused for `design` and
+/// `scenario`.
 pub fn find_sweep(
     db: &Connection,
     design: &Design,
@@ -175,19 +179,22 @@ impl Trials {
             .map(move |trial| trial.as_ref()?.values[metric_index])
     }
 
-    /// Returns the number of seeds, among the first `seeds`, with which `setting` meets the expectations.
+    /// Returns the number of seeds, among the first `seeds`, with which `setting` meets the
+    /// expectations.
     pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
         let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds).flatten();
         trials.filter(|trial| trial.unmet_expectations.is_none()).count()
     }
 
-    /// Returns the mean work totals of `setting` over the first `seeds` seeds, skipping trials without them.
+    /// Returns the mean work totals of `setting` over the first `seeds` seeds, skipping trials
+    /// without them.
     pub fn mean_work(&self, setting: usize, seeds: usize) -> Work {
         let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds);
         Work::mean(&trials.filter_map(|trial| trial.as_ref()?.work).collect::<Vec<_>>())
     }
 
-    /// Stores `new_trials`, each paired with its index in `all`, in one transaction. A trial that another process has stored meanwhile is left unchanged in the database.
+    /// Stores `new_trials`, each paired with its index in `all`, in one transaction. A trial that
+    /// another process has stored meanwhile is left unchanged in the database.
     pub fn add(
         &mut self,
         db: &mut Connection,

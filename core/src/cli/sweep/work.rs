@@ -1,4 +1,5 @@
-//! Runs a sweep's missing trials. Worker threads take them in seed order, and the calling thread stores the results.
+//! Runs a sweep's missing trials. Worker threads take them in seed order, and the calling thread
+//! stores the results.
 
 use super::Part;
 use super::conclusion::StoppingRule;
@@ -25,7 +26,8 @@ const BACKLOG: usize = 4_096;
 const STEPS: u64 = 20_000;
 const THREADS_MAX: usize = 1_024;
 
-/// Runs and stores the missing trials of the sweep, or of one `part`. Returns the number of trials run.
+/// Runs and stores the missing trials of the sweep, or of one `part`. Returns the number of trials
+/// run.
 pub fn run(
     sweep: &LoadedSweep,
     trials: &mut Trials,
@@ -123,7 +125,8 @@ fn run_trial(
         .filter(|expectation| !expectation.is_met())
         .map(ToString::to_string)
         .collect();
-    // Normalise NaN and negative zero, which SQLite does not preserve, so that a stored trial reads back unchanged.
+    // Normalise NaN and negative zero, which SQLite does not preserve, so that a stored trial reads
+    // back unchanged.
     let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),

@@ -1,6 +1,9 @@
 //! Runs the nodes under test as child processes, in real or virtual time.
 //!
-//! In real time, all nodes run concurrently. In virtual time, the test harness (the host) sends one node a line and reads its output until it reports that it is idle. A node requests virtual time in its first line; until then it receives only `init`. The protocol is described in `static/manual/en/nodes.md`.
+//! In real time, all nodes run concurrently. In virtual time, the test harness (the host) sends one
+//! node a line and reads its output until it reports that it is idle. A node requests virtual time
+//! in its first line; until then it receives only `init`. The protocol is described in
+//! `static/manual/en/nodes.md`.
 
 use super::contention::CpuWaits;
 use super::log::NodeLog;
@@ -19,7 +22,9 @@ use switchyard::clock::{self, Time};
 use switchyard::hint::cut;
 use switchyard::lab::workbench::{Abort, Input, Lag, Nodes, Notice, Output};
 
-/// The approximate number of node inputs per simulated second above which virtual time is slower than real time. Inputs are counted rather than timed, so that the choice of clock does not depend on the machine's load.
+/// The approximate number of node inputs per simulated second above which virtual time is slower
+/// than real time. Inputs are counted rather than timed, so that the choice of clock does not
+/// depend on the machine's load.
 const INPUTS_PER_SECOND_MAX: u64 = 20_000;
 /// The minimum number of simulated seconds over which the input rate is averaged.
 const INPUT_RATE_SECONDS_MIN: u64 = 10;
@@ -58,7 +63,9 @@ pub struct Cluster<'a> {
     /// The elapsed real time at which the latest input was written.
     last_input_at: Duration,
     pub nodes: Vec<ClusterNode>,
-    /// The nodes with output to read. In virtual time, this is the node that is still handling an input, with that input's time. In real time, these are the nodes with buffered lines, with the times at which those were read.
+    /// The nodes with output to read. In virtual time, this is the node that is still handling an
+    /// input, with that input's time. In real time, these are the nodes with buffered lines, with
+    /// the times at which those were read.
     nodes_to_read: VecDeque<(usize, Time)>,
     /// The time at which the pipes were last polled. Used only in real time.
     last_poll_at: Option<Time>,
@@ -103,7 +110,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Returns how far the machine has lagged behind during a real-time run. Must be called while the nodes are still running.
+    /// Returns how far the machine has lagged behind during a real-time run. Must be called while
+    /// the nodes are still running.
     pub fn lag(&self) -> Option<Lag> {
         let length =
             self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
@@ -139,7 +147,8 @@ impl<'a> Cluster<'a> {
         self.nodes.iter_mut().for_each(ClusterNode::stop);
     }
 
-    /// Returns an `Abort` for a node that exited unnoticed, because one of its children keeps its output pipe open.
+    /// Returns an `Abort` for a node that exited unnoticed, because one of its children keeps its
+    /// output pipe open.
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
         let mut members = self.nodes.iter_mut().enumerate();
         members.find_map(|(node, member)| {
@@ -154,7 +163,9 @@ impl<'a> Cluster<'a> {
         self.nodes[node].uses_virtual_time = false;
     }
 
-    /// Spawns `node` for its first input, and one following node for each additional core. In virtual time, starting all nodes at once would only delay its answer, and they may turn out not to be needed.
+    /// Spawns `node` for its first input, and one following node for each additional core. In
+    /// virtual time, starting all nodes at once would only delay its answer, and they may turn out
+    /// not to be needed.
     fn start_from(&mut self, node: usize) -> Result<(), String> {
         for member in self.nodes[node..].iter_mut().take(self.cores) {
             if let Some(command) = member.command.take() {
@@ -232,7 +243,8 @@ impl<'a> Cluster<'a> {
                 member.exchange(node, ready[0])?;
                 continue;
             };
-            // A line with a body is an ordinary message, which the host parses. Other lines may be clock control messages.
+            // A line with a body is an ordinary message, which the host parses. Other lines may be
+            // clock control messages.
             let control =
                 (!line.contains("\"body\"")).then(|| serde_json::from_str::<Value>(&line).ok());
             let control = control.flatten().unwrap_or_default();

@@ -1,4 +1,5 @@
-//! Measures how long the node processes wait for a CPU, using Linux's `schedstat`. On other systems the counts are zero.
+//! Measures how long the node processes wait for a CPU, using Linux's `schedstat`. On other systems
+//! the counts are zero.
 
 use std::fs;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Tests a program against a challenge for `switchyard grade`, without printing anything or saving files.
+//! Tests a program against a challenge for `switchyard grade`, without printing anything or saving
+//! files.
 
 use super::cluster::Clock;
 use super::program::Program;
@@ -18,10 +19,12 @@ pub struct Grade {
     pub message: String,
 }
 
-/// Runs every test of a challenge, and judges by the strict rules and the thresholds. A program that crashes has not passed.
+/// Runs every test of a challenge, and judges by the strict rules and the thresholds. A program
+/// that crashes has not passed.
 ///
 /// # Errors
-/// Returns an error if there is no verdict: the file is not a program, or some run is undecided and none is invalid.
+/// Returns an error if there is no verdict: the file is not a program, or some run is undecided and
+/// none is invalid.
 pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Grade> {
     let mut runner = ProgramRunner {
         program: Program::new(program, &[])?,

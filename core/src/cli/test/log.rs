@@ -1,4 +1,5 @@
-//! A node's log: its standard error is written to a file up to a size limit, and its tail is retained for error messages.
+//! A node's log: its standard error is written to a file up to a size limit, and its tail is
+//! retained for error messages.
 
 use crate::cli::output;
 use std::fs::File;

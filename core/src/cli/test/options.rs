@@ -1,4 +1,5 @@
-//! The flags of `switchyard test`, which are Maelstrom's and a few more, and the tests that they describe.
+//! The flags of `switchyard test`, which are Maelstrom's and a few more, and the tests that they
+//! describe.
 
 use super::cluster::Clock;
 use crate::cli::input;
@@ -16,7 +17,8 @@ use switchyard_history::workload::{self, Workload};
 #[derive(Args)]
 #[command(args_override_self = true)]
 pub struct Options {
-    /// The node: an executable file, a WASI module or an interpreter on the PATH. It reads messages from standard input and prints messages
+    /// The node: an executable file, a WASI module or an interpreter on the PATH. It reads messages
+    /// from standard input and prints messages
     #[arg(long, value_name = "PROGRAM")]
     pub bin: PathBuf,
     /// Arguments for the program; those that begin with a hyphen go after `--`
@@ -24,10 +26,12 @@ pub struct Options {
     /// What the clients ask [default: lin-kv]
     #[arg(short, long, value_parser = name_parser(&Workload::ALL), conflicts_with = "challenge")]
     workload: Option<Workload>,
-    /// A challenge of Gossip Glomers, such as 3c, with its flags and thresholds. Other flags override its own
+    /// A challenge of Gossip Glomers, such as 3c, with its flags and thresholds. Other flags
+    /// override its own
     #[arg(long, value_name = "NAME", value_parser = Challenge::named)]
     challenge: Option<Challenge>,
-    /// The number of nodes. They are named n0, n1 and so on. Without this flag there are 5, named n1 to n5
+    /// The number of nodes. They are named n0, n1 and so on. Without this flag there are 5, named
+    /// n1 to n5
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=NODES_MAX as u64), help_heading = "Nodes")]
     node_count: Option<u64>,
     /// The names of the nodes, with commas; `--node` is the same
@@ -124,7 +128,8 @@ pub struct Options {
     /// Copy the nodes' logs to standard error
     #[arg(long, help_heading = "Logs")]
     pub log_stderr: bool,
-    /// List every message with its fate on standard error, after the run; `--log-net-recv` is the same
+    /// List every message with its fate on standard error, after the run; `--log-net-recv` is the
+    /// same
     #[arg(long, alias = "log-net-recv", help_heading = "Logs")]
     pub log_net_send: bool,
     /// Print the verdicts as JSON, and the sentences on standard error
@@ -160,7 +165,8 @@ impl Options {
         Ok(tests)
     }
 
-    /// Returns a note if an argument for the tested program was probably meant as a flag, such as one with an en dash.
+    /// Returns a note if an argument for the tested program was probably meant as a flag, such as
+    /// one with an en dash.
     pub fn misplaced_flag(&self) -> Option<String> {
         let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
         let is_stray = |argument: &&str| {
@@ -180,7 +186,8 @@ impl Options {
         fn list<T: Clone>(values: &[T]) -> Option<Vec<T>> {
             (!values.is_empty()).then(|| values.to_vec())
         }
-        // Maelstrom's default of one client per node is too few for its own default workload, `lin-kv`.
+        // Maelstrom's default of one client per node is too few for its own default workload,
+        // `lin-kv`.
         let min_per_node = if test.workload == Workload::LinKv { 2 } else { 1 };
         let default_concurrency =
             Concurrency::PerNode((test.concurrency / test.nodes.len()).max(min_per_node));

@@ -1,4 +1,5 @@
-//! Shims that provide virtual time to the program under test: scripts that Python and Node.js preload, and a host for WASI modules.
+//! Shims that provide virtual time to the program under test: scripts that Python and Node.js
+//! preload, and a host for WASI modules.
 
 use anyhow::{Context as _, Result};
 use std::ffi::OsString;
@@ -30,7 +31,8 @@ impl Preloads {
         Ok(Self(folder))
     }
 
-    /// Sets the environment of `command` so that Python and Node.js load their shim before the program.
+    /// Sets the environment of `command` so that Python and Node.js load their shim before the
+    /// program.
     pub fn inject(&self, command: &mut Command, seed: u64) {
         let prepend_to_env = |name: &str, mut value: OsString, separator: &str| {
             value.extend(

@@ -1,4 +1,5 @@
-//! A node's child process. It runs in its own process group, and its three standard streams are non-blocking pipes with bounded buffers.
+//! A node's child process. It runs in its own process group, and its three standard streams are
+//! non-blocking pipes with bounded buffers.
 
 #![allow(unsafe_code)] // the standard library has no `poll`, and no signals
 
@@ -112,7 +113,8 @@ impl Process {
         while !self.unwritten.is_empty() {
             match self.stdin.write(self.unwritten.as_slices().0) {
                 Ok(length) => drop(self.unwritten.drain(..length)),
-                // Ignore a broken pipe. A node's exit is detected at the end of its output instead, after its last lines.
+                // Ignore a broken pipe. A node's exit is detected at the end of its output instead,
+                // after its last lines.
                 Err(error) if error.kind() == io::ErrorKind::BrokenPipe => self.unwritten.clear(),
                 Err(_) => return,
             }
@@ -169,7 +171,8 @@ impl Process {
         )
     }
 
-    /// Returns the reason why the output has ended. Waits briefly for an exit status, because an exiting process closes its output before it can be reaped.
+    /// Returns the reason why the output has ended. Waits briefly for an exit status, because an
+    /// exiting process closes its output before it can be reaped.
     pub fn wait_for_exit(&mut self) -> String {
         for _ in 0..EXIT_WAIT_MS {
             if let Some(exit) = self.exit_status() {
@@ -197,7 +200,8 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // Kill the process directly, because it may have left its group. Both calls fail only if it is already gone.
+        // Kill the process directly, because it may have left its group. Both calls fail only if it
+        // is already gone.
         let _ = (self.child.kill(), self.child.wait());
     }
 }
@@ -213,7 +217,8 @@ fn read(pipe: &mut Option<impl Read>, consume: impl FnOnce(&[u8])) {
     });
 }
 
-/// Waits until a pipe of one of the `processes` is ready or the wait times out, and returns the ready pipes of each process.
+/// Waits until a pipe of one of the `processes` is ready or the wait times out, and returns the
+/// ready pipes of each process.
 pub fn poll<'p>(
     processes: impl Iterator<Item = &'p Process>,
     timeout: Duration,
@@ -230,7 +235,8 @@ pub fn poll<'p>(
     if milliseconds == 0 && !timeout.is_zero() {
         std::thread::sleep(timeout.min(Duration::from_micros(100)));
     }
-    // SAFETY: the pointer and the length come from the same vector. On an error no pipe is marked as ready, and the caller polls again.
+    // SAFETY: the pointer and the length come from the same vector. On an error no pipe is marked
+    // as ready, and the caller polls again.
     unsafe { libc::poll(watched.as_mut_ptr(), watched.len() as libc::nfds_t, milliseconds) };
     watched
         .chunks(3)

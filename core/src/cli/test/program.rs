@@ -1,4 +1,5 @@
-//! The program under test: an executable file or a WASI module, with the arguments that every node gets.
+//! The program under test: an executable file or a WASI module, with the arguments that every node
+//! gets.
 
 use super::preload::Preloads;
 use anyhow::{Context as _, Result, ensure};
@@ -19,7 +20,8 @@ pub struct Program {
 }
 
 impl Program {
-    /// Locates and checks the program. A bare name that is not a local file is looked up on the `PATH` and treated as an interpreter, whose file arguments are made absolute.
+    /// Locates and checks the program. A bare name that is not a local file is looked up on the
+    /// `PATH` and treated as an interpreter, whose file arguments are made absolute.
     pub fn new(path: &Path, arguments: &[OsString]) -> Result<Self> {
         let name = path.display();
         let preloads = Preloads::write()?;
@@ -54,7 +56,8 @@ impl Program {
         Ok(Self { path, arguments: arguments.to_vec(), is_wasm, preloads })
     }
 
-    /// Returns the command that starts a node in `folder`. If `virtual_time` holds the current time and a seed, the node is offered virtual time.
+    /// Returns the command that starts a node in `folder`. If `virtual_time` holds the current time
+    /// and a seed, the node is offered virtual time.
     pub fn command(&self, folder: &Path, virtual_time: Option<(Time, u64)>) -> Command {
         let mut command = if self.is_wasm {
             self.preloads.wasi_host(&self.path)

@@ -1,4 +1,5 @@
-//! Prints a progress line to standard error every few seconds, so that a long test does not appear to hang.
+//! Prints a progress line to standard error every few seconds, so that a long test does not appear
+//! to hang.
 
 use crate::cli::output;
 use crate::cli::wall_clock::Stopwatch;

@@ -1,4 +1,5 @@
-//! Runs the program under test: chooses virtual or real time, checks that runs are deterministic, and describes crashes.
+//! Runs the program under test: chooses virtual or real time, checks that runs are deterministic,
+//! and describes crashes.
 
 use super::cluster::{Clock, Cluster, ClusterSetup};
 use super::log::NodeLog;
@@ -25,7 +26,8 @@ pub struct ProgramRunner {
 /// A test run, with diagnostics from its node processes.
 pub struct ProcessRun {
     pub run: Run,
-    /// The reason why the run was aborted, with the node, the offending line and the tail of the node's log.
+    /// The reason why the run was aborted, with the node, the offending line and the tail of the
+    /// node's log.
     pub crash: Option<String>,
     /// Notes about nodes that stopped answering and logs that were truncated.
     pub notes: Vec<String>,
@@ -36,7 +38,10 @@ pub struct ProcessRun {
 }
 
 impl ProgramRunner {
-    /// Runs `script`, in virtual time if that is allowed and works. Before falling back to real time, calls `on_fallback` with the reason. If `check_determinism` is set, a second, concurrent run checks that the seed reproduces the run. The nodes' logs are written to the folder `logs`.
+    /// Runs `script`, in virtual time if that is allowed and works. Before falling back to real
+    /// time, calls `on_fallback` with the reason. If `check_determinism` is set, a second,
+    /// concurrent run checks that the seed reproduces the run. The nodes' logs are written to the
+    /// folder `logs`.
     pub fn play(
         &mut self,
         (test, script): (&Test, &Script),
@@ -67,7 +72,8 @@ impl ProgramRunner {
         }
     }
 
-    /// Returns a note if the program cannot handle two lines that arrive in one read. That happens in real time, but never in virtual time.
+    /// Returns a note if the program cannot handle two lines that arrive in one read. That happens
+    /// in real time, but never in virtual time.
     pub fn try_two_lines(&self, test: &Test) -> Result<Option<String>> {
         if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
             return Ok(None);
@@ -143,7 +149,8 @@ impl ProgramRunner {
                 }));
                 message
             });
-        // If a node started but initialisation failed, the preloaded virtual-time shim may be the cause.
+        // If a node started but initialisation failed, the preloaded virtual-time shim may be the
+        // cause.
         let needs_real_time = |abort: &&Abort| {
             cluster.needs_real_time
                 || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()

@@ -46,7 +46,8 @@ impl RunFolder {
         self.path().join("node-logs")
     }
 
-    /// Writes all files except the node logs, and points the `latest` symbolic link at this folder. `verdict` is `None` for an aborted run.
+    /// Writes all files except the node logs, and points the `latest` symbolic link at this folder.
+    /// `verdict` is `None` for an aborted run.
     pub fn save(
         &self,
         run: &Run,
@@ -70,7 +71,9 @@ impl RunFolder {
         Ok(())
     }
 
-    /// Points the symbolic link `name` at this folder. Errors are ignored: the file system may not support links, another test may be setting the same link, and the results do not depend on it.
+    /// Points the symbolic link `name` at this folder. Errors are ignored: the file system may not
+    /// support links, another test may be setting the same link, and the results do not depend on
+    /// it.
     fn link(&self, name: &str) {
         let link = self.store.join(name);
         if link.is_symlink() {

@@ -6,7 +6,8 @@ use anyhow::Result;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
-/// A panel's title, its Grafana unit, and its queries with their legends. `[]` in a query is a placeholder for the rate window.
+/// A panel's title, its Grafana unit, and its queries with their legends. `[]` in a query is a
+/// placeholder for the rate window.
 type Panel = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 const PANELS: &[Panel] = &[

@@ -1,4 +1,5 @@
-//! The metric families sampled from a run, named by Prometheus conventions: base units, and `_total` on counters.
+//! The metric families sampled from a run, named by Prometheus conventions: base units, and
+//! `_total` on counters.
 //!
 //! The families include the metrics that [`switchyard::export::alert_rules`] refers to.
 
@@ -6,7 +7,8 @@ use switchyard::scenario::Scenario;
 use switchyard::view::{Health, Stat, View, WorkerView};
 use switchyard::world::World;
 
-/// A group of metrics with one name. Each sample is a suffix to that name (labels, `_sum` or `_count`) and a value.
+/// A group of metrics with one name. Each sample is a suffix to that name (labels, `_sum` or
+/// `_count`) and a value.
 pub struct MetricFamily {
     /// The name, without the `switchyard_` prefix or a counter's `_total` suffix.
     pub name: &'static str,
@@ -18,7 +20,8 @@ pub struct MetricFamily {
 /// The function that computes the samples of a family.
 enum Source {
     View(fn(&View) -> Samples),
-    /// A function that computes one worker's value from the `World`, for data that the `View` lacks.
+    /// A function that computes one worker's value from the `World`, for data that the `View`
+    /// lacks.
     Worker(fn(&World, &WorkerView) -> f64),
 }
 
@@ -232,7 +235,8 @@ fn quantiles(stat: &Stat, count: u64) -> Samples {
     let quantile = |(share, value)| {
         (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value })
     };
-    // Round to whole microseconds, because a sum that decreased through a rounding error would look like a counter reset.
+    // Round to whole microseconds, because a sum that decreased through a rounding error would look
+    // like a counter reset.
     let sum = (stat.mean * count as f64 * 1e6).round() / 1e6;
     let totals = [("_sum".to_owned(), sum), ("_count".to_owned(), count as f64)];
     [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)]

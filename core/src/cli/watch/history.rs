@@ -1,4 +1,5 @@
-//! Exports the metrics of a whole run as OpenMetrics with timestamps. The format requires each metric's points to be contiguous, so they are buffered until the end.
+//! Exports the metrics of a whole run as OpenMetrics with timestamps. The format requires each
+//! metric's points to be contiguous, so they are buffered until the end.
 
 use super::families::{FAMILIES, INFO};
 use std::collections::BTreeMap;
@@ -13,9 +14,11 @@ const POINTS_MAX: usize = 5_000_000;
 
 pub struct MetricsHistory {
     interval: Duration,
-    /// The times of the samples. All are multiples of `interval` except the last, which is the end of the run rounded up to a millisecond.
+    /// The times of the samples. All are multiples of `interval` except the last, which is the end
+    /// of the run rounded up to a millisecond.
     sample_times: Vec<Time>,
-    /// The points of each series, indexed by metric family and then by the name's suffix, such as its labels.
+    /// The points of each series, indexed by metric family and then by the name's suffix, such as
+    /// its labels.
     series: Vec<BTreeMap<String, Points>>,
 }
 
@@ -32,7 +35,8 @@ impl MetricsHistory {
 
     pub fn add(&mut self, world: &World) {
         let points: usize = self.series.iter().flat_map(BTreeMap::values).map(Vec::len).sum();
-        // Thin out only at an even sample count, so that the new sample falls on the doubled interval.
+        // Thin out only at an even sample count, so that the new sample falls on the doubled
+        // interval.
         if (self.sample_times.len() >= SAMPLES_MAX || points >= POINTS_MAX)
             && self.sample_times.len().is_multiple_of(2)
         {
@@ -58,7 +62,8 @@ impl MetricsHistory {
         }
     }
 
-    /// Writes all samples as OpenMetrics text. `epoch` is the start of the run as Unix time in microseconds.
+    /// Writes all samples as OpenMetrics text. `epoch` is the start of the run as Unix time in
+    /// microseconds.
     pub fn write(&self, info_labels: &str, epoch: u64, out: &mut impl Write) -> io::Result<()> {
         let info = BTreeMap::from([(
             info_labels.to_owned(),
@@ -76,7 +81,8 @@ impl MetricsHistory {
                 .flat_map(|(suffix, points)| points.iter().map(move |point| (suffix, point)))
                 .collect();
             if family.kind == "summary" {
-                // The quantiles, sum and count with one timestamp form one point, so they must be adjacent.
+                // The quantiles, sum and count with one timestamp form one point, so they must be
+                // adjacent.
                 lines.sort_by_key(|(_, point)| point.0);
             }
             let name = family.sample_name();

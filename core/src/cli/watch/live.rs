@@ -1,6 +1,7 @@
 //! Serves the latest metrics over HTTP, and paces the simulation by the wall clock.
 //!
-//! The server answers one request per connection, and serves the same text to anyone who can reach the address.
+//! The server answers one request per connection, and serves the same text to anyone who can reach
+//! the address.
 
 use super::{Options, SCRAPE_INTERVAL};
 use crate::cli::output;

@@ -1,6 +1,7 @@
 //! Tasks and requests as traces in OTLP's JSON: one `ExportTraceServiceRequest`, on one line.
 //!
-//! Each task is a span, with a child span for each attempt. A client request is the root span of the tasks sent for it.
+//! Each task is a span, with a child span for each attempt. A client request is the root span of
+//! the tasks sent for it.
 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -102,7 +103,8 @@ impl Traces {
         self.tasks.extend(self.task_tracker.take_ended(world));
     }
 
-    /// Writes all spans as one JSON line. `epoch` is the start of the run as Unix time in microseconds.
+    /// Writes all spans as one JSON line. `epoch` is the start of the run as Unix time in
+    /// microseconds.
     pub fn write(
         mut self,
         run: (&Scenario, &World, Fingerprint),
@@ -127,7 +129,8 @@ impl Traces {
             spans(history, self.request_by_task.get(&history.task).copied(), world)
         });
         for (index, span) in requests.chain(tasks).enumerate() {
-            // Mix in the epoch, so that the same run exported at another time gets different trace IDs.
+            // Mix in the epoch, so that the same run exported at another time gets different trace
+            // IDs.
             let json = span.json(fingerprint.value() ^ epoch, epoch, world.now());
             write!(out, "{}{json}", if index == 0 { "" } else { "," })?;
         }
@@ -135,7 +138,8 @@ impl Traces {
     }
 }
 
-/// Returns a span ID with `tag` in the upper 32 bits and the request's or task's `number` in the lower 32 bits.
+/// Returns a span ID with `tag` in the upper 32 bits and the request's or task's `number` in the
+/// lower 32 bits.
 fn span_id(tag: u64, number: u32) -> u64 {
     tag << 32 | u64::from(number)
 }

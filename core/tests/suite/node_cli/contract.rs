@@ -1,4 +1,5 @@
-//! Tests the guarantees that `switchyard node` owes its consensus replica and that random faults rarely exercise. Each test drives a Raft cluster step by step in virtual time.
+//! Tests the guarantees that `switchyard node` owes its consensus replica and that random faults
+//! rarely exercise. Each test drives a Raft cluster step by step in virtual time.
 
 use super::process::{
     HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write,

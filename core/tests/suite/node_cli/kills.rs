@@ -1,4 +1,5 @@
-//! Durability on the real clock: all nodes get SIGKILL while writes are in flight, and every acknowledged write must survive.
+//! Durability on the real clock: all nodes get SIGKILL while writes are in flight, and every
+//! acknowledged write must survive.
 
 use super::PROTOCOLS;
 use super::process::{
@@ -81,7 +82,8 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
     );
 }
 
-/// Appends the partial record that a power failure would leave. SIGKILL alone rarely interrupts a system call.
+/// Appends the partial record that a power failure would leave. SIGKILL alone rarely interrupts a
+/// system call.
 fn append_torn_record(log: &Path, rng: &mut Rng) {
     let text = fs::read_to_string(log).unwrap();
     let record = text.lines().last().unwrap();

@@ -47,7 +47,8 @@ fn an_empty_log_is_not_taken_for_a_new_node() {
     assert_contains(&run_single(&folder, "", &[]).stderr, "the first record is incomplete");
 }
 
-/// Each log has a snapshot and later records. They guard the field names of the protocols' storage, so never regenerate them.
+/// Each log has a snapshot and later records. They guard the field names of the protocols' storage,
+/// so never regenerate them.
 #[test]
 fn logs_of_version_1_are_still_read() {
     for protocol in PROTOCOLS {

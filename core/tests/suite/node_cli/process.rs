@@ -93,7 +93,8 @@ pub fn run_single(folder: &Path, flags: &str, bodies: &[Value]) -> Finished {
 pub struct Process(Child);
 
 impl Process {
-    /// Starts a node whose messages go to `output`, and whose notes are appended to the file `stderr` in its folder.
+    /// Starts a node whose messages go to `output`, and whose notes are appended to the file
+    /// `stderr` in its folder.
     pub fn start(command: &mut Command, output: Sender<Value>) -> Self {
         let notes = File::options()
             .create(true)

@@ -9,7 +9,8 @@ use switchyard::scenario::Scenario;
 use switchyard::session::Session;
 use switchyard::trace::{EventKind, Incident};
 
-/// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker simultaneously.
+/// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker
+/// simultaneously.
 fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
     parse(&format!(
         "nodes: [{{}}]\nworkload: [{{tasks: [{}]}}]\npolicies: {{{policies}}}\n{rest}",

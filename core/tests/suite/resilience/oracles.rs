@@ -56,7 +56,8 @@ fn every_case_has_its_answer() {
     }
 }
 
-/// Returns the JSON pointer of every value inside `value`, visiting only the first two entries of each array.
+/// Returns the JSON pointer of every value inside `value`, visiting only the first two entries of
+/// each array.
 fn json_pointers(value: &Value, path: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
         Value::Object(map) => {

@@ -1,4 +1,5 @@
-//! Checks simulations against published results and formulas. The tests are slow, so they run only natively. `--nocapture` prints the measured values.
+//! Checks simulations against published results and formulas. The tests are slow, so they run only
+//! natively. `--nocapture` prints the measured values.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -17,7 +18,9 @@ fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64)
     );
 }
 
-/// Reproduces the metastable failure of Bronson et al. 2021. Each expected row gives the number of seeds out of ten that have recovered 110 s after the stall, and bounds on the mean outage in seconds.
+/// Reproduces the metastable failure of Bronson et al. 2021. Each expected row gives the number of
+/// seeds out of ten that have recovered 110 s after the stall, and bounds on the mean outage in
+/// seconds.
 #[test]
 fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
     let scenario = built_in("metastable", &[("until", "116s")]);
@@ -91,7 +94,9 @@ fn closed_loops_meet_mean_value_analysis() {
     }
 }
 
-/// The expected values assume independent copies: P(T > t) = S(t) S(t − d), where S is the service time's survival function and d the hedging delay. Percentiles are read from buckets that are 1.6 % wide.
+/// The expected values assume independent copies: P(T > t) = S(t) S(t − d), where S is the service
+/// time's survival function and d the hedging delay. Percentiles are read from buckets that are
+/// 1.6 % wide.
 #[test]
 fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
     for (service, p95, unhedged, hedged) in [
@@ -127,7 +132,8 @@ fn retry_amplification_across_layers_matches_the_formula() {
     assert_near("failed", failed / 30_000.0, 0.015_625, 0.15);
 }
 
-/// Checks SWIM against Das, Gupta and Motivala, section 3.1. The control plane counts as a member. Each run crashes 1 % of the members, and at least one.
+/// Checks SWIM against Das, Gupta and Motivala, section 3.1. The control plane counts as a member.
+/// Each run crashes 1 % of the members, and at least one.
 #[test]
 fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
     for members in cases(vec![10_u64, 100], vec![10, 100, 1_000]) {
@@ -162,7 +168,9 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
     }
 }
 
-/// According to Hayashibara et al., if heartbeat intervals are normally distributed, a threshold of φ raises one false alarm in 10^φ heartbeats. A lognormal distribution with a small σ is nearly normal.
+/// According to Hayashibara et al., if heartbeat intervals are normally distributed, a threshold of
+/// φ raises one false alarm in 10^φ heartbeats. A lognormal distribution with a small σ is nearly
+/// normal.
 #[test]
 fn phi_errs_ten_times_less_for_each_step_of_its_threshold() {
     for (threshold, seconds, expected) in [(1, 4_000, 0.1), (2, 10_000, 0.01), (3, 40_000, 0.001)] {
@@ -170,7 +178,8 @@ fn phi_errs_ten_times_less_for_each_step_of_its_threshold() {
             "until: {seconds}s\nnodes: [{{count: 8}}]\nnetwork: {{latency: {{lognormal: {{mean: 500ms, sigma: 0.02}}}}}}
 policies: {{detect: {{phi_accrual: {{formula: exact_normal, threshold: {threshold}, pause: 0, min_deviation: 0, window: 500}}}}}}"
         ));
-        // Exclude the first window, which still contains the wide initial estimates and raises no alarms.
+        // Exclude the first window, which still contains the wide initial estimates and raises no
+        // alarms.
         let heartbeats = f64::from(8 * (seconds - 500));
         assert_near(
             &format!("φ = {threshold}"),

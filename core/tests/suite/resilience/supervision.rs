@@ -63,7 +63,8 @@ policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1
     );
 }
 
-/// Ten requests per second fail from 20 s to 40 s, each after a retry. At 27 s, 70 of 269 requests have failed, a ratio just above 0.26.
+/// Ten requests per second fail from 20 s to 40 s, each after a retry. At 27 s, 70 of 269 requests
+/// have failed, a ratio just above 0.26.
 #[test]
 fn alarms_fire_and_resolve_at_the_right_second() {
     for (rule, expected) in [

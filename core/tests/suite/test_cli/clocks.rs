@@ -3,7 +3,8 @@
 use super::{FIXTURES, Folder, expect};
 use switchyard_support::scope::{cases, has_program};
 
-/// Asserts that the node in `file` passes in virtual time with each I/O style. A node wrongly considered idle would answer only at its next input, making the run last longer than 11 s.
+/// Asserts that the node in `file` passes in virtual time with each I/O style. A node wrongly
+/// considered idle would answer only at its next input, making the run last longer than 11 s.
 fn assert_styles_pass(file: &str, styles: &[&str]) {
     let folder = Folder::new();
     for style in styles {

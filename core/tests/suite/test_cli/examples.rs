@@ -9,7 +9,8 @@ fn python(name: &str) -> String {
     format!("{EXAMPLES}/python/{name}.py")
 }
 
-/// Runs the first `rows` rows of the manual's table of example nodes. The time limit is shortened unless the full suite (`--all`) is running.
+/// Runs the first `rows` rows of the manual's table of example nodes. The time limit is shortened
+/// unless the full suite (`--all`) is running.
 fn table(rows: usize, program: impl Fn(&str) -> String) {
     let folder = Folder::new();
     let table = fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap();

@@ -1,4 +1,5 @@
-//! Tests `switchyard test` with misbehaving programs: each produces an error message, and none outlives the command.
+//! Tests `switchyard test` with misbehaving programs: each produces an error message, and none
+//! outlives the command.
 
 use super::{FIXTURES, Folder, expect};
 use std::fs;

@@ -18,7 +18,8 @@ fn a_mistake_is_named() {
             1,
             "n0 never learned",
         ),
-        // A node that keeps its state in a file is correct as long as no other run shares its folder.
+        // A node that keeps its state in a file is correct as long as no other run shares its
+        // folder.
         ("file -w g-counter --node-count 1 --time-limit 1 --rate 20", 0, "Virtual time"),
     ] {
         expect(&mut folder.test(&node, flags), code, &[expected]);

@@ -1,6 +1,11 @@
-//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas agree on committed entries, and no acknowledged entry is lost. Each check examines one replica after one step. A [`Protocol`] can report violations of its own invariants too.
+//! Safety invariants of a replicated log, for any protocol: there is one leader per term, replicas
+//! agree on committed entries, and no acknowledged entry is lost. Each check examines one replica
+//! after one step. A [`Protocol`] can report violations of its own invariants too.
 //!
-//! The cost of a check is proportional to the changes since the previous one. Three facts make that sufficient. An entry is identified by its index and term, and its payload and predecessor by a hash taken when it is first seen. By Log Matching, a leader that has the last committed entry has all earlier ones. If a log only grew, its old part was already checked.
+//! The cost of a check is proportional to the changes since the previous one. Three facts make that
+//! sufficient. An entry is identified by its index and term, and its payload and predecessor by a
+//! hash taken when it is first seen. By Log Matching, a leader that has the last committed entry
+//! has all earlier ones. If a log only grew, its old part was already checked.
 
 use crate::trace::{Invariant, Violation};
 use rustc_hash::FxHasher;
@@ -9,12 +14,14 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::SliceQueue;
 use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
 
-/// The number of recent entries that are remembered, far more than replicas ever differ by between two snapshots.
+/// The number of recent entries that are remembered, far more than replicas ever differ by between
+/// two snapshots.
 const ENTRIES_MAX: usize = 4_096;
 /// The number of recent terms whose leader is remembered.
 const LEADERS_MAX: usize = 256;
 
-/// A log entry's term and a hash of its payload. In `LogChecker::entries`, the hash also covers the previous entry's term.
+/// A log entry's term and a hash of its payload. In `LogChecker::entries`, the hash also covers the
+/// previous entry's term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct EntryDigest {
     term: Term,
@@ -29,7 +36,8 @@ struct ReplicaSnapshot {
     last_term: Term,
 }
 
-/// Checks election safety, leader append-only, log matching, leader completeness and state machine safety.
+/// Checks election safety, leader append-only, log matching, leader completeness and state machine
+/// safety.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct LogChecker {
     replicas: Vec<ReplicaSnapshot>,
@@ -45,7 +53,8 @@ pub struct LogChecker {
 }
 
 impl LogChecker {
-    /// Checks `replica` after one of its steps. The state that a crash leaves behind also counts as a step.
+    /// Checks `replica` after one of its steps. The state that a crash leaves behind also counts as
+    /// a step.
     ///
     /// # Errors
     /// Returns an error if the step violated an invariant.
@@ -124,7 +133,8 @@ impl LogChecker {
         }
     }
 
-    /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum by itself had counted them as committed, but nothing after `applied` was acknowledged.
+    /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum
+    /// by itself had counted them as committed, but nothing after `applied` was acknowledged.
     pub fn withdraw(&mut self, applied: Index) {
         let last_committed =
             self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
@@ -145,7 +155,9 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Returns whether the new leader `replica` has the last entry that was committed in an earlier term. A leader that `has_led` in this term before a restart must also have the entries that it committed then.
+    /// Returns whether the new leader `replica` has the last entry that was committed in an earlier
+    /// term. A leader that `has_led` in this term before a restart must also have the entries that
+    /// it committed then.
     fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
         let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
@@ -154,7 +166,8 @@ impl LogChecker {
         is_later || index <= status.base || replica.term_at(index) == Some(last.term)
     }
 
-    /// Records the entries after `from` and compares those seen before. Returns the index of a mismatch as the error.
+    /// Records the entries after `from` and compares those seen before. Returns the index of a
+    /// mismatch as the error.
     fn check_log_matching(
         &mut self,
         replica: &impl Protocol,
@@ -169,7 +182,8 @@ impl LogChecker {
                 previous = replica.term_at(index);
                 continue;
             };
-            // Two logs must also agree on the previous entry, whose term may be unknown after the log was cut.
+            // Two logs must also agree on the previous entry, whose term may be unknown after the
+            // log was cut.
             let entry_digest = EntryDigest {
                 term: entry.term,
                 hash: hash_of(&(digest(&entry.payload), previous.replace(entry.term))),
@@ -187,7 +201,9 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Compares an entry with the recorded one of the same index and term, or records it. As long as no index has two terms, the recorded entry is `offset_from_end` positions before the last.
+    /// Compares an entry with the recorded one of the same index and term, or records it. As long
+    /// as no index has two terms, the recorded entry is `offset_from_end` positions before the
+    /// last.
     #[inline]
     fn compare(
         &mut self,
@@ -221,7 +237,8 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Records the entries that `replica` committed after index `before`, and compares those that others committed too.
+    /// Records the entries that `replica` committed after index `before`, and compares those that
+    /// others committed too.
     fn check_commits(
         &mut self,
         replica: &impl Protocol,
@@ -237,7 +254,8 @@ impl LogChecker {
                 Some(other) if *other != entry_digest => return Err(index),
                 Some(_) => {}
                 None => {
-                    // A snapshot took this replica beyond every log seen so far, so restart the record here.
+                    // A snapshot took this replica beyond every log seen so far, so restart the
+                    // record here.
                     if position > self.committed.len() {
                         self.committed.truncate(0);
                         self.committed_first = index;
@@ -256,7 +274,8 @@ impl LogChecker {
     }
 }
 
-/// Hashes a payload. Kept out of line so that the derived `Hash` has one caller, is inlined there, and keeps its state in a register.
+/// Hashes a payload. Kept out of line so that the derived `Hash` has one caller, is inlined there,
+/// and keeps its state in a register.
 #[inline(never)]
 fn digest(payload: &Payload<impl Hash>) -> u64 {
     hash_of(payload)
@@ -277,7 +296,8 @@ mod tests {
 
     type Replica = Raft<u32, ()>;
 
-    /// Builds a replica in `term` whose `log` has the given terms and commands, of which the first `commit` are committed.
+    /// Builds a replica in `term` whose `log` has the given terms and commands, of which the first
+    /// `commit` are committed.
     fn replica(id: u8, term: u64, is_leader: bool, log: &[(u64, u32)], commit: u64) -> Replica {
         let mut storage = Storage::<u32, ()> { current_term: Term(term), ..Storage::default() };
         let entry = |&(term, command): &(u64, u32)| Entry {
@@ -304,7 +324,8 @@ mod tests {
         )
     }
 
-    /// Checks the replica states in order, and returns the invariant that the last one violates. The others must pass.
+    /// Checks the replica states in order, and returns the invariant that the last one violates.
+    /// The others must pass.
     fn last_violation(states: &[(u8, Replica)]) -> Option<Invariant> {
         let mut checker = LogChecker::default();
         let (last, others) = states.split_last().expect("there are looks");

@@ -1,4 +1,5 @@
-//! Aliases of metrics. Each obscure key that is kept for compatibility (the released name) has a clearer plain name. Input may use either.
+//! Aliases of metrics. Each obscure key that is kept for compatibility (the released name) has a
+//! clearer plain name. Input may use either.
 
 /// The index of the plain name in a pair of spellings.
 const PLAIN: usize = 0;
@@ -8,7 +9,8 @@ const RELEASED: usize = 1;
 /// The plain and released spellings of a key's first segment.
 const GROUPS: [[&str; 2]; 2] = [["tasks.", "tally."], ["alerts.", "alarms."]];
 
-/// The plain and released spellings of a key's last segment, each with the prefix of the keys that it applies to.
+/// The plain and released spellings of a key's last segment, each with the prefix of the keys that
+/// it applies to.
 const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("", ["p99.9", "p999"]),
     ("", ["missed_deadlines", "missed"]),
@@ -25,7 +27,8 @@ const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("queues.", ["longest_starvation", "starved"]),
 ];
 
-/// The prefixes of column names in races and sweeps, such as `wait_mean`, each with the prefix of the corresponding key.
+/// The prefixes of column names in races and sweeps, such as `wait_mean`, each with the prefix of
+/// the corresponding key.
 const COLUMNS: [(&str, &str); 12] = [
     ("turnaround_", "all.turnaround."),
     ("wait_", "all.wait."),
@@ -41,7 +44,8 @@ const COLUMNS: [(&str, &str); 12] = [
     ("availability_", "availability."),
 ];
 
-/// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
+/// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and
+/// `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
 pub fn released_name(name: &str) -> String {
     // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
     let column_key =

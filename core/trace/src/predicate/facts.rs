@@ -10,7 +10,8 @@ pub trait Facts {
     fn queue(&self) -> u64;
     /// Returns the number of nodes in `group`, counting only those in `state` if it is given.
     fn count(&self, group: NodeGroup, state: Option<NodeState>) -> u64;
-    /// Returns whether node `name` is in `state`, or `None` if the node does not exist or the state does not apply to its kind.
+    /// Returns whether node `name` is in `state`, or `None` if the node does not exist or the state
+    /// does not apply to its kind.
     fn node(&self, name: &str, state: NodeState) -> Option<bool>;
     /// Returns the value of `gauge` for node `name`, or `None` if it has none.
     fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64>;

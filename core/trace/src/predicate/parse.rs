@@ -115,7 +115,8 @@ impl Parser {
         Err(self.unexpected(&format!("one of {}", names.join(", "))))
     }
 
-    /// Parses a count of nodes, such as `at least 2 leaders`. Returns `None` if the input does not begin with one.
+    /// Parses a count of nodes, such as `at least 2 leaders`. Returns `None` if the input does not
+    /// begin with one.
     fn count_condition(&mut self) -> ParseResult<Option<Condition>> {
         let start = self.next;
         let operator = if self.take_phrase(["at", "least"]) {

@@ -14,7 +14,8 @@ impl From<AnyNote> for EventKind {
 }
 
 impl EventKind {
-    /// Returns the protocol-independent meaning of a consensus decision, or `None` for any other event.
+    /// Returns the protocol-independent meaning of a consensus decision, or `None` for any other
+    /// event.
     pub fn milestone(&self) -> Option<Milestone> {
         match self {
             Self::Consensus { note } => Some(note.milestone()),

@@ -3,14 +3,15 @@
 use serde::Serialize;
 use switchyard_base::ids::{NodeId, ServiceId, TaskId};
 
-/// An event about the size of the cluster or the placement of its data. `pool` is an index into the scenario's node pools.
+/// An event about the size of the cluster or the placement of its data. `pool` is an index into the
+/// scenario's node pools.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
 #[allow(missing_docs)]
 pub enum Adjustment {
-    /// A horizontal autoscaler changes the number of containers, or begins to hold a recommendation back. `load` is the
-    /// metric in percent of its target.
+    /// A horizontal autoscaler changes the number of containers, or begins to hold a recommendation
+    /// back. `load` is the metric in percent of its target.
     ReplicasDecided {
         service: ServiceId,
         from: u16,
@@ -20,7 +21,8 @@ pub enum Adjustment {
         basis: ScaleBasis,
         limit: Option<ScaleLimit>,
     },
-    /// New nodes are requested for `pending` containers and tasks that fit nowhere or, if `pending` is 0, to keep the pool's minimum size.
+    /// New nodes are requested for `pending` containers and tasks that fit nowhere or, if `pending`
+    /// is 0, to keep the pool's minimum size.
     NodesOrdered { pool: u8, nodes: u16, pending: u32 },
     /// One cheaper node is requested to replace `replaces` others.
     ReplacementOrdered { pool: u8, replaces: u16 },

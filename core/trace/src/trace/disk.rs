@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 
-/// An event about corrupted data. `index` is a log index on the control node where the event occurs.
+/// An event about corrupted data. `index` is a log index on the control node where the event
+/// occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
@@ -38,7 +39,8 @@ pub enum DiskEvent {
 pub enum RepairMessage {
     /// A request for an intact copy of an entry.
     RepairRequest,
-    /// A reply with the entry, a snapshot that contains it, or a notice that it was never committed.
+    /// A reply with the entry, a snapshot that contains it, or a notice that it was never
+    /// committed.
     RepairReply,
 }
 
@@ -54,8 +56,8 @@ impl DiskEvent {
     }
 }
 
-/// Checksum policy: a control node's reaction to a corrupted log entry. With any value but `none`, a worker discards a
-/// corrupted result.
+/// Checksum policy: a control node's reaction to a corrupted log entry. With any value but `none`,
+/// a worker discards a corrupted result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]

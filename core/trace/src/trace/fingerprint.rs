@@ -5,7 +5,8 @@ mod parts;
 use super::{AnySink, Candidate, Event, Sink};
 use std::hash::{Hash, Hasher};
 
-/// A hash of a whole trace: equal on every host for equal runs, and different with near certainty for others.
+/// A hash of a whole trace: equal on every host for equal runs, and different with near certainty
+/// for others.
 ///
 /// Integers are hashed one at a time as 64-bit words, regardless of the host's word size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,7 +100,8 @@ impl Fingerprint {
         }
     }
 
-    /// Returns a sink that hashes each event and then passes it to `sink`. Unlike a pair of sinks, it does not clone the event.
+    /// Returns a sink that hashes each event and then passes it to `sink`. Unlike a pair of sinks,
+    /// it does not clone the event.
     pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
         Fingerprinted(self, sink)
     }

@@ -8,7 +8,8 @@ use switchyard_base::ids::{NodeId, RequestId, TaskId};
 use switchyard_policies::guard::Circuit;
 use switchyard_policies::heal::Remedy;
 
-/// An event about resilience. `guard`, `admit` and `heal` are indices into the tables of client-side guard, admission and self-healing policies.
+/// An event about resilience. `guard`, `admit` and `heal` are indices into the tables of
+/// client-side guard, admission and self-healing policies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
@@ -28,7 +29,8 @@ pub enum Incident {
     RequestFailed { request: RequestId, reason: Failure, attempts: u32, guard: Option<u8> },
     /// The amount `work` was spent on a response that no client was waiting for, or on an error.
     WorkWasted { task: TaskId, work: Duration },
-    /// The server drops the task before starting or finishing it. `queue` is the number of waiting tasks.
+    /// The server drops the task before starting or finishing it. `queue` is the number of waiting
+    /// tasks.
     TaskDropped { task: TaskId, reason: Failure, admit: Option<u8>, queue: u32 },
     /// A client's circuit breaker changes its state.
     CircuitChanged { client: u32, state: Circuit },

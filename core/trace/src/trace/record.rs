@@ -1,6 +1,7 @@
 //! An in-memory trace: the newest events, each with the candidates of its decision.
 //!
-//! Events are stored in chunks that are immutable once full, so clones of a trace share them. The common history of a session's branches is therefore stored only once.
+//! Events are stored in chunks that are immutable once full, so clones of a trace share them. The
+//! common history of a session's branches is therefore stored only once.
 
 use super::{Candidate, Event, Sink};
 use std::collections::VecDeque;
@@ -99,7 +100,8 @@ impl Trace {
         (0..take).map(|index| self.at(index))
     }
 
-    /// Returns the sequence number of the first retained event at or after `at`, or one past the last if there is none.
+    /// Returns the sequence number of the first retained event at or after `at`, or one past the
+    /// last if there is none.
     pub fn first_at(&self, at: Time) -> Seq {
         let mut low = 0;
         let mut high = self.len();
@@ -110,7 +112,8 @@ impl Trace {
         Seq(self.first().0 + low as u64)
     }
 
-    /// Returns the candidates that were compared for the decision in event `seq`, the chosen one first.
+    /// Returns the candidates that were compared for the decision in event `seq`, the chosen one
+    /// first.
     pub fn candidates(&self, seq: Seq) -> impl Iterator<Item = &Candidate> {
         let found = self.index_of(seq).map(|index| {
             let (chunk, index) = self.chunk(index);
@@ -144,7 +147,8 @@ impl Trace {
         &chunk.events[index]
     }
 
-    /// Returns the chunk that holds the retained event at `index`, and the event's offset in that chunk.
+    /// Returns the chunk that holds the retained event at `index`, and the event's offset in that
+    /// chunk.
     fn chunk(&self, index: usize) -> (&Chunk, usize) {
         let index = index + self.skipped;
         match self.full.get(index / CHUNK) {

@@ -2,7 +2,8 @@
 
 use super::{Candidate, Event, Fingerprint};
 
-/// Whether hot paths are inlined. They are not in the web pages, where code size matters more than speed.
+/// Whether hot paths are inlined. They are not in the web pages, where code size matters more than
+/// speed.
 const INLINE_HOT_PATHS: bool = cfg!(inline_hot_paths);
 
 /// A consumer of simulation events.
@@ -13,7 +14,8 @@ pub trait Sink {
     /// Consumes `event` and the candidates that were compared for its decision.
     fn emit(&mut self, event: Event, candidates: &[Candidate]);
 
-    /// Returns this sink in the type-erased form that the simulation uses. A sink that only hashes returns its fingerprint instead of itself.
+    /// Returns this sink in the type-erased form that the simulation uses. A sink that only hashes
+    /// returns its fingerprint instead of itself.
     #[doc(hidden)]
     fn as_any_sink(&mut self) -> AnySink<'_>
     where
@@ -46,7 +48,8 @@ impl<A: Sink, B: Sink> Sink for (&mut A, &mut B) {
     }
 }
 
-/// A sink that accepts events and drops them, for replaying to a time whose history is already recorded.
+/// A sink that accepts events and drops them, for replaying to a time whose history is already
+/// recorded.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Discard;
 
@@ -63,7 +66,8 @@ pub struct AnySink<'a> {
 }
 
 enum Target<'a> {
-    /// A fingerprint, which is the only sink in most runs. It can hash an event from its parts, so that the event is never built.
+    /// A fingerprint, which is the only sink in most runs. It can hash an event from its parts, so
+    /// that the event is never built.
     Fingerprint(&'a mut Fingerprint),
     Other(&'a mut dyn Emit),
 }

@@ -1,4 +1,5 @@
-//! The table of metrics that `expect` accepts, with the label and the unit under which each is printed.
+//! The table of metrics that `expect` accepts, with the label and the unit under which each is
+//! printed.
 
 use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 
@@ -6,7 +7,9 @@ use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Metric {
-    /// The key under which the metric was first released. `NAME` and `REASON` are placeholders, and `STAT` is `mean`, `p50`, `p90`, `p95`, `p99`, `p999` or `max`. A key that starts with `all` also exists for each class, with `classes.NAME` instead of `all`.
+    /// The key under which the metric was first released. `NAME` and `REASON` are placeholders, and
+    /// `STAT` is `mean`, `p50`, `p90`, `p95`, `p99`, `p999` or `max`. A key that starts with `all`
+    /// also exists for each class, with `classes.NAME` instead of `all`.
     pub key: &'static str,
     /// The English label of the metric.
     pub label: &'static str,
@@ -45,7 +48,8 @@ impl Unit {
         }
     }
 
-    /// Formats `value` with this unit and at most `decimals` decimals. Uses up to 6 decimals if fewer would make the value look like an integer.
+    /// Formats `value` with this unit and at most `decimals` decimals. Uses up to 6 decimals if
+    /// fewer would make the value look like an integer.
     pub(super) fn format(self, value: f64, decimals: usize) -> String {
         let (value, unit) = match self {
             Seconds if value != 0.0 && value.abs() < 1.0 => (value * 1e3, " ms"),
@@ -62,13 +66,15 @@ impl Unit {
     }
 }
 
-/// Returns the label and the unit for a key that matches a [`Metric::key`], such as `p99 waiting time (web)` for `classes.web.wait.p99`.
+/// Returns the label and the unit for a key that matches a [`Metric::key`], such as
+/// `p99 waiting time (web)` for `classes.web.wait.p99`.
 pub(super) fn describe(key: &str) -> Option<(String, Unit)> {
     METRICS.iter().find_map(|metric| Some((metric.label_for(key)?, metric.unit)))
 }
 
 impl Metric {
-    /// Returns the label with the placeholders filled in from `key`, or `None` if `key` names another metric.
+    /// Returns the label with the placeholders filled in from `key`, or `None` if `key` names
+    /// another metric.
     fn label_for(&self, key: &str) -> Option<String> {
         let (pattern, key, label) = match self.key.strip_suffix(".STAT") {
             Some(pattern) => {
@@ -92,7 +98,8 @@ const fn metric(key: &'static str, label: &'static str, unit: Unit) -> Metric {
     Metric { key, label, unit }
 }
 
-/// Every metric that `expect` accepts. [`switchyard_trace::predicate::plain_name`] gives the name under which a key is shown.
+/// Every metric that `expect` accepts. [`switchyard_trace::predicate::plain_name`] gives the name
+/// under which a key is shown.
 pub const METRICS: &[Metric] = &[
     metric("makespan", "makespan", Seconds),
     metric("throughput", "throughput", PerSecond),

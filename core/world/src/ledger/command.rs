@@ -58,7 +58,8 @@ pub enum Command {
         /// The reason for requeueing the task.
         reason: RequeueReason,
     },
-    /// Records that a node has joined, either for the first time or after a restart that lost its state.
+    /// Records that a node has joined, either for the first time or after a restart that lost its
+    /// state.
     Join {
         /// The joining node.
         node: NodeId,
@@ -91,22 +92,26 @@ pub enum Command {
     SetPolicy {
         /// The family of the policy that is replaced.
         family: PolicyFamily,
-        /// The index of this change among the policy changes of the run. The chosen policy itself is kept outside the ledger.
+        /// The index of this change among the policy changes of the run. The chosen policy itself
+        /// is kept outside the ledger.
         choice: u16,
     },
     /// Changes the containers or the shard map.
     Container(ContainerCommand),
-    /// A write that changes no state. It exists to observe how an entry is replicated through the log.
+    /// A write that changes no state. It exists to observe how an entry is replicated through the
+    /// log.
     Write {
         /// The time at which the client sent the write.
         sent: Time,
-        /// The one-character name of the write in a script, or `None` for a write of the probe client.
+        /// The one-character name of the write in a script, or `None` for a write of the probe
+        /// client.
         letter: Option<char>,
     },
 }
 
 impl Command {
-    /// Returns whether a leader decided on this command by looking at its ledger. Other commands are requests and reports.
+    /// Returns whether a leader decided on this command by looking at its ledger. Other commands
+    /// are requests and reports.
     pub(crate) fn is_decision(&self) -> bool {
         match self {
             Self::Reject { .. }
@@ -131,7 +136,8 @@ pub enum Outcome {
         /// The task's attempt number.
         attempt: u32,
     },
-    /// The command was refused because its attempt number is not the current one, or because the task has ended.
+    /// The command was refused because its attempt number is not the current one, or because the
+    /// task has ended.
     Fenced {
         /// The task's attempt number.
         current: u32,
@@ -142,7 +148,8 @@ pub enum Outcome {
     Repeated,
     /// The client's session holds too many replies, so the client must retry later.
     Busy,
-    /// The client's session is closed. The command is refused because it may have been applied before.
+    /// The client's session is closed. The command is refused because it may have been applied
+    /// before.
     Expired,
 }
 

@@ -1,6 +1,9 @@
 //! The ledger's container records: each container's node and its last reported status.
 //!
-//! As with tasks, placing a container gives it an attempt number, and a node's report about an older attempt is refused. Reports within an attempt are numbered too, so that an earlier one never overwrites a later one. The command that creates a container includes its ID, so if two leaders create the same container, one of them is refused.
+//! As with tasks, placing a container gives it an attempt number, and a node's report about an
+//! older attempt is refused. Reports within an attempt are numbered too, so that an earlier one
+//! never overwrites a later one. The command that creates a container includes its ID, so if two
+//! leaders create the same container, one of them is refused.
 
 use super::{ContainerCommand, ContainerReport, Ledger, Outcome};
 use crate::view::ContainerStatus;
@@ -19,7 +22,8 @@ pub struct ContainerRecord {
     pub version: u16,
     /// The lifecycle status, as last reported.
     pub status: ContainerStatus,
-    /// The node on which the container is placed. Invariant: `None` exactly while the container is pending.
+    /// The node on which the container is placed. Invariant: `None` exactly while the container is
+    /// pending.
     pub node: Option<NodeId>,
     /// The number of times that the container has been placed, which serves as the fencing token.
     pub attempt: u32,
@@ -46,7 +50,8 @@ impl ContainerRecord {
         self.status == ContainerStatus::Ready && self.stop.is_none() && !self.lost
     }
 
-    /// Returns the node whose resources the container holds, or `None` if it is pending or has ended.
+    /// Returns the node whose resources the container holds, or `None` if it is pending or has
+    /// ended.
     pub fn holds(&self) -> Option<NodeId> {
         self.node.filter(|_| !self.status.is_over())
     }
@@ -65,7 +70,8 @@ pub struct ServiceRecord {
     pub opened: bool,
     /// Whether the service is a job that failed because too many of its containers did.
     pub failed: bool,
-    /// Whether the containers stay bound to a node that is believed to be down, until they are evicted from it.
+    /// Whether the containers stay bound to a node that is believed to be down, until they are
+    /// evicted from it.
     pub stays: bool,
     /// Whether the containers may also be placed on nodes that are being drained.
     pub everywhere: bool,
@@ -110,7 +116,8 @@ impl Containers {
         container
     }
 
-    /// Marks the containers that stay bound to `node` as lost when the node is declared down, or clears the mark when it is up again.
+    /// Marks the containers that stay bound to `node` as lost when the node is declared down, or
+    /// clears the mark when it is up again.
     pub(super) fn set_lost(&mut self, node: NodeId, lost: bool) {
         let services = &self.services;
         for record in self.records.values_mut().filter(|record| record.holds() == Some(node)) {
@@ -118,7 +125,8 @@ impl Containers {
         }
     }
 
-    /// Starts a new attempt for each container that stays bound to `node`, after the node has restarted and lost its state.
+    /// Starts a new attempt for each container that stays bound to `node`, after the node has
+    /// restarted and lost its state.
     pub(super) fn restart_bound_containers(&mut self, node: NodeId) {
         let services = &self.services;
         let stays_bound = |record: &ContainerRecord| {
@@ -274,7 +282,8 @@ impl Containers {
         Outcome::Applied { attempt }
     }
 
-    /// Completes the stop of a container: makes it pending again if it is still wanted, and otherwise deletes it.
+    /// Completes the stop of a container: makes it pending again if it is still wanted, and
+    /// otherwise deletes it.
     fn finish_stop(&mut self, container: ContainerId) {
         let Some(record) = self.records.get_mut(&container) else { return };
         if record.is_wanted() {
@@ -356,7 +365,8 @@ impl Ledger {
         &self.containers
     }
 
-    /// Returns whether `node` is in service and has a ready container, which takes requests even if the node is cordoned.
+    /// Returns whether `node` is in service and has a ready container, which takes requests even if
+    /// the node is cordoned.
     #[cold]
     pub(super) fn serves_requests(&self, node: NodeId) -> bool {
         self.node(node).serves()
@@ -371,7 +381,8 @@ impl Ledger {
         self.containers.services = services;
     }
 
-    /// Records a container that existed before the run: ready on `node`, or pending if `node` is `None`.
+    /// Records a container that existed before the run: ready on `node`, or pending if `node` is
+    /// `None`.
     pub(crate) fn adopt(
         &mut self,
         service: ServiceId,
@@ -464,7 +475,8 @@ impl Ledger {
         }
     }
 
-    /// Returns whether `change` was recorded before, so that it changes nothing and may be acknowledged.
+    /// Returns whether `change` was recorded before, so that it changes nothing and may be
+    /// acknowledged.
     pub(super) fn is_container_command_recorded(&self, change: &ContainerCommand) -> bool {
         let service = |service: ServiceId| {
             self.containers.services.get(service.index()).copied().unwrap_or_default()

@@ -33,7 +33,8 @@ pub enum ContainerCommand {
         node: NodeId,
         /// The attempt number under which the container was placed.
         attempt: u32,
-        /// The lifecycle status. [`ContainerStatus::Pending`] means that the container ended because it was ordered to stop.
+        /// The lifecycle status. [`ContainerStatus::Pending`] means that the container ended
+        /// because it was ordered to stop.
         status: ContainerStatus,
         /// The number of times that the container has been restarted.
         restarts: u32,
@@ -58,7 +59,8 @@ pub enum ContainerCommand {
         /// The reason for stopping the container.
         reason: StopReason,
     },
-    /// Sets the desired number of containers of a service. Operators' requests have sequence numbers, and the latest wins.
+    /// Sets the desired number of containers of a service. Operators' requests have sequence
+    /// numbers, and the latest wins.
     Scale {
         /// The service to scale.
         service: ServiceId,
@@ -144,7 +146,8 @@ impl ContainerCommand {
         }
     }
 
-    /// Returns the service that the command names directly. Commands about an existing container name none.
+    /// Returns the service that the command names directly. Commands about an existing container
+    /// name none.
     pub fn service(&self) -> Option<ServiceId> {
         match *self {
             Self::Create { service, .. }

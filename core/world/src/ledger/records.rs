@@ -1,6 +1,9 @@
-//! The ledger's task records: a queue indexed by task ID, whose older records are shared between clones (copy-on-write).
+//! The ledger's task records: a queue indexed by task ID, whose older records are shared between
+//! clones (copy-on-write).
 //!
-//! A replica takes a snapshot after a fixed number of log entries, however many tasks are open. Deep copies would make the cost of a run quadratic in its load. The newest records (in most runs, all of them) are not shared, so that changing one needs no reference count check.
+//! A replica takes a snapshot after a fixed number of log entries, however many tasks are open.
+//! Deep copies would make the cost of a run quadratic in its load. The newest records (in most
+//! runs, all of them) are not shared, so that changing one needs no reference count check.
 
 use super::command::{Record, UNKNOWN};
 use std::hash::{Hash, Hasher};
@@ -8,7 +11,8 @@ use std::sync::Arc;
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::SliceQueue;
 
-/// The number of records in a shared chunk. Cloning costs time for each chunk, and the first write to a shared chunk copies all its records.
+/// The number of records in a shared chunk. Cloning costs time for each chunk, and the first write
+/// to a shared chunk copies all its records.
 const CHUNK: usize = 64;
 const RECENT_MAX: usize = 2 * super::RETAINED;
 
@@ -16,7 +20,8 @@ const RECENT_MAX: usize = 2 * super::RETAINED;
 pub(super) struct Records {
     /// The number of oldest tasks whose records have been dropped.
     forgotten: u32,
-    /// The older, shared records. Invariant: the chunks end where `recent` begins, and the first one contains a task that is not forgotten.
+    /// The older, shared records. Invariant: the chunks end where `recent` begins, and the first
+    /// one contains a task that is not forgotten.
     chunks: SliceQueue<Arc<[Record; CHUNK]>>,
     /// The task ID of `recent[0]`. Invariant: equal to `forgotten` when there are no chunks.
     recent_start: u32,
@@ -56,7 +61,8 @@ impl Records {
         }
     }
 
-    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with `UNKNOWN` records if necessary.
+    /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with
+    /// `UNKNOWN` records if necessary.
     #[inline]
     pub fn entry(&mut self, task: TaskId) -> Option<&mut Record> {
         let Some(index) = task.0.checked_sub(self.recent_start) else { return self.unshare(task) };
@@ -74,7 +80,8 @@ impl Records {
         self.recent.push(record);
     }
 
-    /// Drops the oldest record for as long as it satisfies `can_forget` and more than `min_len` records remain.
+    /// Drops the oldest record for as long as it satisfies `can_forget` and more than `min_len`
+    /// records remain.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn forget_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) {
         if self.forgotten != self.recent_start && !self.forget_shared_while(min_len, can_forget) {
@@ -93,7 +100,8 @@ impl Records {
         (self.forgotten..).map(TaskId).zip(shared.chain(self.recent.iter()))
     }
 
-    /// Returns the index of the chunk that holds the shared record of `task`, and the record's index in that chunk.
+    /// Returns the index of the chunk that holds the shared record of `task`, and the record's
+    /// index in that chunk.
     fn locate(&self, task: TaskId) -> Option<(usize, usize)> {
         let before_end = (self.forgotten..self.recent_start)
             .contains(&task.0)
@@ -122,7 +130,8 @@ impl Records {
         }
     }
 
-    /// Does the work of [`Self::forget_while`] on the shared records, and returns whether none of them is left.
+    /// Does the work of [`Self::forget_while`] on the shared records, and returns whether none of
+    /// them is left.
     #[cold]
     fn forget_shared_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) -> bool {
         while self.len() > min_len

@@ -1,6 +1,8 @@
 //! The shard map: which nodes the dispatcher sends the reads of each shard to.
 //!
-//! A node enters the map only after it has the whole shard, and it replaces a holder that the command names. So two leaders cannot both replace the same holder, and a late command is refused. A node that is removed, or restarts without its data, leaves the map.
+//! A node enters the map only after it has the whole shard, and it replaces a holder that the
+//! command names. So two leaders cannot both replace the same holder, and a late command is
+//! refused. A node that is removed, or restarts without its data, leaves the map.
 
 use super::{Ledger, Outcome};
 use switchyard_base::ids::NodeId;
@@ -49,7 +51,8 @@ impl Ledger {
         self.init_shards(replicas, slots);
     }
 
-    /// Replaces `from` with `to` as a holder of `shard`. `boot` is the boot count of `to` when it received its copy.
+    /// Replaces `from` with `to` as a holder of `shard`. `boot` is the boot count of `to` when it
+    /// received its copy.
     #[inline(never)]
     pub(super) fn move_shard(
         &mut self,

@@ -49,7 +49,8 @@ fn repeated_request_gets_the_original_reply() {
     assert_eq!(ledger.record(stamp, Index(5), &submit), Outcome::Applied { attempt: 0 });
     assert_eq!(ledger.record(stamp, Index(9), &submit), Outcome::Repeated);
     assert_eq!(ledger.admit(stamp), Admission::Duplicate(&Index(5)));
-    // Duplicates are detected per session, not per task: another client may use the same serial number for its own command.
+    // Duplicates are detected per session, not per task: another client may use the same serial
+    // number for its own command.
     let other = Stamp { session: SessionId(2), ..stamp };
     assert_eq!(
         ledger.record(other, Index(10), &submit),

@@ -1,4 +1,5 @@
-//! The numbers of waiting and running tasks: exact integrals over time, and a time series in bounded buckets.
+//! The numbers of waiting and running tasks: exact integrals over time, and a time series in
+//! bounded buckets.
 
 use super::{FIRST_WIDTH, Gauge};
 use crate::view::{SERIES_BUCKETS, Series};
@@ -86,7 +87,8 @@ impl Flow {
         self.waiting += 1;
     }
 
-    /// Records that a task is completed. The task counts as waiting from the end of its run until its report arrives.
+    /// Records that a task is completed. The task counts as waiting from the end of its run until
+    /// its report arrives.
     #[inline]
     pub fn complete(&mut self, now: Time) {
         self.leave(now);

@@ -1,4 +1,5 @@
-//! A log-linear histogram with a relative bucket width of 1/64. It covers any range in bounded memory, without configuration.
+//! A log-linear histogram with a relative bucket width of 1/64. It covers any range in bounded
+//! memory, without configuration.
 
 /// Counts of values, in buckets with a relative width of 1/64.
 #[derive(Clone, Debug, Default)]
@@ -29,7 +30,8 @@ impl Histogram {
         self.total += other.total;
     }
 
-    /// Returns the bucket index of `value`. Values below 64 have one bucket each. Above that, each power of two is split into 64 buckets.
+    /// Returns the bucket index of `value`. Values below 64 have one bucket each. Above that, each
+    /// power of two is split into 64 buckets.
     pub fn bucket(value: u64) -> usize {
         let shift = (value | SUB_BUCKETS as u64).ilog2() - SUB_BUCKETS.ilog2();
         shift as usize * SUB_BUCKETS + (value >> shift) as usize

@@ -1,4 +1,5 @@
-//! Builds a [`Trend`], a set of time series, in bounded memory: when the run outgrows the buckets, adjacent pairs are merged.
+//! Builds a [`Trend`], a set of time series, in bounded memory: when the run outgrows the buckets,
+//! adjacent pairs are merged.
 
 use crate::view::Trend;
 use switchyard_base::clock::{Duration, Time};
@@ -15,7 +16,8 @@ pub struct TrendBuilder {
 }
 
 impl TrendBuilder {
-    /// Creates a builder with `lines` time series and an initial bucket `width`, which must be positive.
+    /// Creates a builder with `lines` time series and an initial bucket `width`, which must be
+    /// positive.
     pub fn new(lines: usize, width: Duration, merge: fn(f32, f32) -> f32) -> Self {
         Self { trend: Trend { width, lines: vec![Vec::new(); lines] }, merge }
     }

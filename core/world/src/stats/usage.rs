@@ -1,6 +1,7 @@
 //! CPU utilisation over time, in as many equal buckets as [`super::Flow`] keeps.
 //!
-//! Each worker integrates its own CPU use. At the end of each bucket the workers' totals are read and the differences are kept, so nothing is measured twice and each bucket is exact.
+//! Each worker integrates its own CPU use. At the end of each bucket the workers' totals are read
+//! and the differences are kept, so nothing is measured twice and each bucket is exact.
 
 use crate::view::SERIES_BUCKETS;
 use switchyard_base::clock::{Duration, Time};
@@ -49,7 +50,8 @@ impl Usage {
         self.end
     }
 
-    /// Closes every bucket that ends at or before `now`. `read` returns the meter readings at a given time.
+    /// Closes every bucket that ends at or before `now`. `read` returns the meter readings at a
+    /// given time.
     pub fn close(&mut self, now: Time, read: impl Fn(Time) -> Meters) {
         while now >= self.end {
             let meters = read(self.end);

@@ -23,7 +23,8 @@ pub struct BatchView {
     pub copies: u32,
     /// The number of speculative copies that finished before their original.
     pub copies_won: u32,
-    /// The fraction of task starts that were on a node holding the task's input, among tasks that have input.
+    /// The fraction of task starts that were on a node holding the task's input, among tasks that
+    /// have input.
     pub locality: Option<f64>,
 }
 
@@ -35,7 +36,8 @@ pub struct BatchJobView {
     pub name: String,
     /// The status of the job.
     pub status: BatchStatus,
-    /// The seconds from the job's arrival to the start of its first task, or until now if none has started.
+    /// The seconds from the job's arrival to the start of its first task, or until now if none has
+    /// started.
     pub wait: f64,
     /// The seconds from the job's arrival to its end.
     pub turnaround: Option<f64>,
@@ -92,6 +94,7 @@ pub struct BatchQueueView {
     pub guaranteed: f64,
     /// The share that the queue's running tasks hold.
     pub share: f64,
-    /// The longest time for which the queue had waiting tasks that fit within its guarantee, in seconds.
+    /// The longest time for which the queue had waiting tasks that fit within its guarantee, in
+    /// seconds.
     pub starved: f64,
 }

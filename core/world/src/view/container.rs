@@ -21,7 +21,8 @@ pub enum ContainerStatus {
     Started,
     /// The container runs, and passes its health check if it has one.
     Ready,
-    /// The container fails its health check. It is either being stopped or keeps running with this status.
+    /// The container fails its health check. It is either being stopped or keeps running with this
+    /// status.
     Unhealthy,
     /// The container failed, and its node is waiting before restarting it.
     BackingOff,
@@ -66,7 +67,8 @@ pub struct ContainerView {
     pub restarts: u32,
     /// The time at which the container entered its current status.
     pub since: Time,
-    /// The time of the container's next transition on its node: the image is pulled, the restart backoff ends, or the container exits.
+    /// The time of the container's next transition on its node: the image is pulled, the restart
+    /// backoff ends, or the container exits.
     pub due: Option<Time>,
     /// The number of consecutive failed checks.
     pub failed_checks: u32,
@@ -110,7 +112,8 @@ pub struct ServiceView {
     pub updated: u16,
     /// The number of container restarts.
     pub restarts: u64,
-    /// The seconds from the start of the run until all of the service's containers were first ready or, for a job, completed.
+    /// The seconds from the start of the run until all of the service's containers were first ready
+    /// or, for a job, completed.
     pub time_to_ready: Option<f64>,
     /// Whether the service's dependencies have been met, so that it could start.
     pub opened: bool,

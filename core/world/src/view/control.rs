@@ -32,13 +32,16 @@ pub struct ControlView {
     pub region_name: String,
     /// The health of the node.
     pub health: Health,
-    /// The state of the node's consensus replica. While the node is down, this is the state with which it will restart.
+    /// The state of the node's consensus replica. While the node is down, this is the state with
+    /// which it will restart.
     pub replica: ReplicaView,
-    /// The replica's state in its protocol's own terminology, if that differs from the terminology of `replica`.
+    /// The replica's state in its protocol's own terminology, if that differs from the terminology
+    /// of `replica`.
     pub details: Option<Details>,
     /// The lease that the node holds or has granted.
     pub lease: Option<TimerView>,
-    /// Whether the node's dispatcher is making decisions: the node is the leader, and its ledger is up to date.
+    /// Whether the node's dispatcher is making decisions: the node is the leader, and its ledger is
+    /// up to date.
     pub serving: bool,
     /// Whether the node believes that it is the leader although a later leader has been elected.
     pub stale: bool,
@@ -46,7 +49,8 @@ pub struct ControlView {
     pub election: Option<TimerView>,
     /// The heartbeat timer of a leader.
     pub heartbeat: Option<TimerView>,
-    /// The last entries of the node's log, at most [`switchyard_consensus::LOG_SHOWN`], ending at `replica.last_index`.
+    /// The last entries of the node's log, at most [`switchyard_consensus::LOG_SHOWN`], ending at
+    /// `replica.last_index`.
     pub log: Vec<EntryView>,
     /// The rate of the node's clock; 1 is accurate.
     pub clock_rate: f64,
@@ -58,17 +62,21 @@ pub struct ControlView {
     pub unsynced: u32,
     /// Whether the node's disk is full and accepts no writes.
     pub disk_full: bool,
-    /// The maximum number of writes that the disk may falsely report as durable; 0 for a correct disk.
+    /// The maximum number of writes that the disk may falsely report as durable; 0 for a correct
+    /// disk.
     pub disk_lies: u32,
-    /// The number of writes that are currently falsely reported as durable. The next crash loses them.
+    /// The number of writes that are currently falsely reported as durable. The next crash loses
+    /// them.
     pub disk_owes: u32,
     /// The number of writes that were reported as durable and then lost in a crash.
     pub disk_forgot: u32,
     /// The indices of the corrupted entries on the node's disk, in ascending order.
     pub disk_corrupted: Vec<Index>,
-    /// The number of corrupted entries that the node accepted because it read them without checksums.
+    /// The number of corrupted entries that the node accepted because it read them without
+    /// checksums.
     pub disk_misread: u32,
-    /// The number of entries, committed or not, that the node truncated from its log after a failed checksum.
+    /// The number of entries, committed or not, that the node truncated from its log after a failed
+    /// checksum.
     pub disk_truncated: u64,
     /// Whether the node is down and asking its peers for intact copies of corrupted entries.
     pub repairing: bool,
@@ -94,7 +102,8 @@ pub struct ControlTally {
     pub entries: u64,
     /// The number of safety violations.
     pub broken: u64,
-    /// Microseconds in which no leader served, or only paused ones. A leader that is cut off counts until it steps down.
+    /// Microseconds in which no leader served, or only paused ones. A leader that is cut off counts
+    /// until it steps down.
     pub leaderless_us: u64,
 }
 

@@ -15,12 +15,14 @@ pub struct ElasticView {
     pub bill: Bill,
     /// The metrics of the sharded data.
     pub data: Option<DataFigures>,
-    /// Time series sampled at the start of each bucket: desired containers, ready containers, nodes in service, the bill, data moved, and pending shard copies.
+    /// Time series sampled at the start of each bucket: desired containers, ready containers, nodes
+    /// in service, the bill, data moved, and pending shard copies.
     pub trend: Trend,
 }
 
 impl super::Metrics {
-    /// Returns the 99th percentile to show next to the bill: that of the clients' latency if any request was answered, and otherwise that of the turnaround time.
+    /// Returns the 99th percentile to show next to the bill: that of the clients' latency if any
+    /// request was answered, and otherwise that of the turnaround time.
     pub fn p99(&self) -> Option<f64> {
         let client_p99 = self
             .clients()
@@ -44,7 +46,8 @@ pub struct AutoscalerView {
     pub changes: u32,
     /// The number of changes in the opposite direction to the previous change.
     pub reversals: u32,
-    /// The recommended CPU request per container, based on usage so far, with its lower and upper bounds.
+    /// The recommended CPU request per container, based on usage so far, with its lower and upper
+    /// bounds.
     pub cpu: Option<RequestAdvice>,
 }
 

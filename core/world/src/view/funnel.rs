@@ -10,7 +10,8 @@ use switchyard_base::ids::{NodeId, Seq};
 pub struct FunnelView {
     /// The event that reported the decision.
     pub seq: Seq,
-    /// A one-line reason for staying pending, in the kube-scheduler's wording; `None` if the placement succeeded.
+    /// A one-line reason for staying pending, in the kube-scheduler's wording; `None` if the
+    /// placement succeeded.
     pub pending: Option<String>,
     /// The number of nodes considered.
     pub looked_at: u32,

@@ -35,7 +35,8 @@ impl GangView {
         &self.holds
     }
 
-    /// Returns the start time of the job's reservation. Only one job has a reservation, and only with backfilling.
+    /// Returns the start time of the job's reservation. Only one job has a reservation, and only
+    /// with backfilling.
     pub fn reservation(&self) -> Option<Time> {
         self.reservation
     }

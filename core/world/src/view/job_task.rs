@@ -18,7 +18,8 @@ impl JobTask {
         self.id
     }
 
-    /// Returns the indices of the job in the scenario, of the stage in the job, and of the task in the stage. A speculative copy has the indices of its original.
+    /// Returns the indices of the job in the scenario, of the stage in the job, and of the task in
+    /// the stage. A speculative copy has the indices of its original.
     pub fn indices(self) -> [usize; 3] {
         self.indices
     }
@@ -33,7 +34,8 @@ impl JobTask {
         self.is_copy
     }
 
-    /// Returns the ratio of the task's work to the work that the scheduler expects, which is above 1 for a straggler.
+    /// Returns the ratio of the task's work to the work that the scheduler expects, which is above
+    /// 1 for a straggler.
     pub fn slowdown(self) -> f64 {
         self.slowdown
     }

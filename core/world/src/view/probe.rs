@@ -9,7 +9,8 @@ use switchyard_base::clock::Time;
 pub struct ProbeFigures {
     /// Writes that were answered.
     pub answered: u64,
-    /// The longest outage: from the sending of a write that got no answer in time to the next answer.
+    /// The longest outage: from the sending of a write that got no answer in time to the next
+    /// answer.
     pub longest_outage: f64,
     /// The total duration of all outages.
     pub total_outage: f64,
@@ -17,11 +18,13 @@ pub struct ProbeFigures {
     pub last_outage: f64,
     /// Whether an outage is ongoing.
     pub unavailable: bool,
-    /// Messages between control nodes for each committed command, heartbeats and elections included.
+    /// Messages between control nodes for each committed command, heartbeats and elections
+    /// included.
     pub messages: f64,
     /// Disk writes of all control nodes for each committed command.
     pub disk_writes: f64,
-    /// The mean latency of writes that were answered in time, excluding the client's own network delay, in units of the mean round trip between control nodes.
+    /// The mean latency of writes that were answered in time, excluding the client's own network
+    /// delay, in units of the mean round trip between control nodes.
     pub round_trips: f64,
     /// Answered writes that a later leader does not have.
     pub lost: u64,

@@ -1,4 +1,5 @@
-//! The view of clients, failure detection, self-healing, alerts and availability. Durations are in seconds.
+//! The view of clients, failure detection, self-healing, alerts and availability. Durations are in
+//! seconds.
 
 use super::Stat;
 use serde::Serialize;
@@ -61,7 +62,8 @@ pub struct Trend {
     pub lines: Vec<Vec<f32>>,
 }
 
-/// Client metrics. Unless stated otherwise, they cover only the outermost clients, not calls between tiers.
+/// Client metrics. Unless stated otherwise, they cover only the outermost clients, not calls
+/// between tiers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ClientFigures {
@@ -75,8 +77,8 @@ pub struct ClientFigures {
     pub attempts: u64,
     /// The number of requests answered in time per second, after the warm-up.
     pub goodput: f64,
-    /// The share of answered requests among those that began after the warm-up and have ended, are stalled or are in a
-    /// backlog.
+    /// The share of answered requests among those that began after the warm-up and have ended, are
+    /// stalled or are in a backlog.
     pub success: f64,
     /// The mean number of attempts per request.
     pub amplification: f64,
@@ -84,9 +86,11 @@ pub struct ClientFigures {
     pub wasted: f64,
     /// The time from the start of a request to its answer.
     pub latency: Stat,
-    /// The total outage: the whole seconds in which more than 10 % of the requests failed or stalled, and the seconds that follow until the next answer.
+    /// The total outage: the whole seconds in which more than 10 % of the requests failed or
+    /// stalled, and the seconds that follow until the next answer.
     pub outage: f64,
-    /// The time since the last second of outage ended, or the length of the run if there was no outage.
+    /// The time since the last second of outage ended, or the length of the run if there was no
+    /// outage.
     pub calm: f64,
     /// The failed requests by their reason.
     pub failures: Vec<FailureCount>,
@@ -192,7 +196,8 @@ pub struct DetectorFigures {
     pub time_to_suspect: f64,
     /// Messages per second for each node that takes part.
     pub messages: f64,
-    /// The peak suspicion level over time for each of the first workers. A worker is declared dead at level 1.
+    /// The peak suspicion level over time for each of the first workers. A worker is declared dead
+    /// at level 1.
     pub trend: Trend,
 }
 
@@ -255,7 +260,8 @@ pub struct AvailabilityFigures {
     pub up: bool,
     /// The fraction of the run in which the service was up.
     pub measured: f64,
-    /// The availability predicted by the analytic formula, which includes failovers and common-cause failures to first order.
+    /// The availability predicted by the analytic formula, which includes failovers and
+    /// common-cause failures to first order.
     pub formula: f64,
     /// The measured availability in nines; `None` if there was no outage.
     pub nines: Option<f64>,

@@ -3,7 +3,8 @@
 use switchyard_base::clock::Time;
 use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
 
-/// The measurement and decision of one autoscaler iteration. The trace contains only the iterations that changed something.
+/// The measurement and decision of one autoscaler iteration. The trace contains only the iterations
+/// that changed something.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct ScalingTurn {
@@ -21,17 +22,20 @@ impl ScalingTurn {
         self.at
     }
 
-    /// Returns the number of containers counted and the metric's value per container, in the unit of the target.
+    /// Returns the number of containers counted and the metric's value per container, in the unit
+    /// of the target.
     pub fn measured(&self) -> (u32, f64) {
         self.measured
     }
 
-    /// Returns the replica count that the metric calls for, after the tolerance and the allowance for containers without metrics.
+    /// Returns the replica count that the metric calls for, after the tolerance and the allowance
+    /// for containers without metrics.
     pub fn by_metric(&self) -> u32 {
         self.by_metric
     }
 
-    /// Returns the largest of the replica counts from the metric, the forecast and the schedule, together with its source.
+    /// Returns the largest of the replica counts from the metric, the forecast and the schedule,
+    /// together with its source.
     pub fn recommended(&self) -> (u32, ScaleBasis) {
         self.recommended
     }

@@ -1,6 +1,10 @@
-//! Batch jobs: stages of tasks, gangs (tasks that must start together), queues with guaranteed shares, checkpoints and speculative copies.
+//! Batch jobs: stages of tasks, gangs (tasks that must start together), queues with guaranteed
+//! shares, checkpoints and speculative copies.
 //!
-//! A job's tasks are ordinary tasks in the ledger and on workers, but they wait in a `BatchLedger` instead of the central queue, and use the capacity that the central queue leaves. A new leader rebuilds its `BatchLedger` from the replicated ledger. As a simplification, job progress, checkpoints and the progress of running tasks are visible everywhere at once.
+//! A job's tasks are ordinary tasks in the ledger and on workers, but they wait in a `BatchLedger`
+//! instead of the central queue, and use the capacity that the central queue leaves. A new leader
+//! rebuilds its `BatchLedger` from the replicated ledger. As a simplification, job progress,
+//! checkpoints and the progress of running tasks are visible everywhere at once.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -76,7 +80,8 @@ impl Batch {
         self.index_of(task).map(|index| self.tasks[index])
     }
 
-    /// Returns the cancellation event of `task`, or `None` if it is not cancelled. The inner option is `None` if no event was recorded.
+    /// Returns the cancellation event of `task`, or `None` if it is not cancelled. The inner option
+    /// is `None` if no event was recorded.
     fn cancellation(&self, task: TaskId) -> Option<Option<Seq>> {
         self.cancelled.iter().find(|(cancelled, _)| *cancelled == task).map(|(_, cause)| *cause)
     }
@@ -91,7 +96,8 @@ impl Batch {
 }
 
 impl World {
-    /// Sets up the batch jobs. Must be called after the control plane is created. `seed` is the seed for generating tasks.
+    /// Sets up the batch jobs. Must be called after the control plane is created. `seed` is the
+    /// seed for generating tasks.
     #[inline(never)]
     pub(super) fn init_batch(
         &mut self,

@@ -1,4 +1,5 @@
-//! The control plane: control nodes, the host of their consensus protocol, and the way from a proposal to the ledger.
+//! The control plane: control nodes, the host of their consensus protocol, and the way from a
+//! proposal to the ledger.
 //!
 //! | module | holds |
 //! | --- | --- |

@@ -1,6 +1,9 @@
 //! Elasticity: autoscalers, the bill, and the rebalancing of shards.
 //!
-//! The state is stored inside that of `resilience` and is reached from its hooks, so a run that uses neither needs only one pointer check for both. Controllers act only while a control node is serving, and only through the ledger. As a simplification, their measurements and history are visible everywhere at once and survive a change of leader.
+//! The state is stored inside that of `resilience` and is reached from its hooks, so a run that
+//! uses neither needs only one pointer check for both. Controllers act only while a control node is
+//! serving, and only through the ledger. As a simplification, their measurements and history are
+//! visible everywhere at once and survive a change of leader.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -49,7 +52,8 @@ pub(super) struct Elastic {
     trend: Trend,
 }
 
-/// Borrows a world's `Elastic` state mutably. The state exists whenever this module's code runs. Unlike a method, a macro borrows only that field.
+/// Borrows a world's `Elastic` state mutably. The state exists whenever this module's code runs.
+/// Unlike a method, a macro borrows only that field.
 macro_rules! state {
     ($world:ident) => {
         $world
@@ -62,7 +66,8 @@ macro_rules! state {
 use state;
 
 impl World {
-    /// Sets up the elastic state. Must be called before the control plane is created, so that every ledger starts with the shard map.
+    /// Sets up the elastic state. Must be called before the control plane is created, so that every
+    /// ledger starts with the shard map.
     #[inline(never)]
     pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &Additions) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
@@ -104,7 +109,8 @@ impl World {
             .expect("hooks test for it")
     }
 
-    /// Returns whether the run has autoscalers, sharded data, or containers that serve a task class.
+    /// Returns whether the run has autoscalers, sharded data, or containers that serve a task
+    /// class.
     #[inline]
     pub(super) fn is_elastic(&self) -> bool {
         self.resilience.as_ref().is_some_and(|resilience| resilience.elastic.is_some())
@@ -125,7 +131,8 @@ impl World {
         }
     }
 
-    /// Updates backlogs, endpoints and the shard store for a command that is applied for the first time.
+    /// Updates backlogs, endpoints and the shard store for a command that is applied for the first
+    /// time.
     #[inline(never)]
     pub(super) fn note_elastic(&mut self, command: Command) {
         match command {

@@ -1,4 +1,5 @@
-//! Events: numbers each one and hands it to the sink, with the candidates that its decision compared.
+//! Events: numbers each one and hands it to the sink, with the candidates that its decision
+//! compared.
 
 use super::World;
 use switchyard_base::ids::Seq;
@@ -6,7 +7,8 @@ use switchyard_consensus::AnyNote;
 use switchyard_trace::trace::{AnySink, Event, EventKind, Site};
 
 impl World {
-    /// Emits an event and returns its sequence number, for use as the cause of later events. Returns `None` if the sink is off.
+    /// Emits an event and returns its sequence number, for use as the cause of later events.
+    /// Returns `None` if the sink is off.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit(
         &mut self,
@@ -18,7 +20,9 @@ impl World {
         if sink.on { Some(self.emit_to_sink(sink, site, cause, kind)) } else { None }
     }
 
-    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a fingerprint. It generates several times as much code, so it is meant for events that every task or message has.
+    /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a
+    /// fingerprint. It generates several times as much code, so it is meant for events that every
+    /// task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_routine(
         &mut self,
@@ -38,7 +42,8 @@ impl World {
         Some(self.count_event())
     }
 
-    /// Emits a consensus protocol's `note` about a decision, with the fast path of [`Self::emit_routine`]. Protocols produce notes only if the sink is on.
+    /// Emits a consensus protocol's `note` about a decision, with the fast path of
+    /// [`Self::emit_routine`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_note(
         &mut self,
@@ -68,7 +73,8 @@ impl World {
         self.count_event()
     }
 
-    /// Advances the sequence number and resets the decision state after an event was emitted. Returns that event's number.
+    /// Advances the sequence number and resets the decision state after an event was emitted.
+    /// Returns that event's number.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn count_event(&mut self) -> Seq {
         let seq = self.next_seq;

@@ -1,8 +1,9 @@
 //! Measures failovers: the time from a leader's failure until its successor serves.
 //!
-//! A leader has failed once it cannot commit, because it has crashed, is paused, reaches no quorum that can write, or
-//! has stepped down. The first election follows no failure, and a leader that recovers within its term has no
-//! successor, so neither is a failover. The measurement emits no event and draws no random number.
+//! A leader has failed once it cannot commit, because it has crashed, is paused, reaches no quorum
+//! that can write, or has stepped down. The first election follows no failure, and a leader that
+//! recovers within its term has no successor, so neither is a failover. The measurement emits no
+//! event and draws no random number.
 
 use super::World;
 use crate::stats::ClassStats;
@@ -26,8 +27,8 @@ impl Failovers {
         self.completed.tasks()
     }
 
-    /// Returns the durations of all failovers. An unfinished one counts until `now`, because the statistics would
-    /// otherwise hide the worst case.
+    /// Returns the durations of all failovers. An unfinished one counts until `now`, because the
+    /// statistics would otherwise hide the worst case.
     pub fn durations(&self, now: Time) -> ClassStats {
         let mut durations = self.completed.clone();
         if let Some(failed_at) = self.failed_at {
@@ -36,7 +37,8 @@ impl Failovers {
         durations
     }
 
-    /// Records `latest` as the node that last began to serve, and returns the leader of the highest term.
+    /// Records `latest` as the node that last began to serve, and returns the leader of the highest
+    /// term.
     fn observe_leader(&mut self, latest: (ReplicaId, Term), now: Time) -> (ReplicaId, Term) {
         if let Some(current) =
             self.leader.filter(|current| *current == latest || current.1 > latest.1)
@@ -61,7 +63,8 @@ impl World {
         else {
             return;
         };
-        // A primary enters a new view whenever its backup changes, which does not make it its own successor.
+        // A primary enters a new view whenever its backup changes, which does not make it its own
+        // successor.
         if plane.params.waits_for_all()
             && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest.0)
         {
@@ -77,7 +80,8 @@ impl World {
         }
     }
 
-    /// Returns whether a majority of the nodes have moved past `term`. A leader that comes back that late does not count as recovered.
+    /// Returns whether a majority of the nodes have moved past `term`. A leader that comes back
+    /// that late does not count as recovered.
     fn is_superseded(&self, term: Term) -> bool {
         let count = self.control_nodes.len();
         (0..count as u8).filter(|index| self.term_of(ReplicaId(*index)) > term).count() > count / 2

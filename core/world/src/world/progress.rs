@@ -1,6 +1,8 @@
-//! The liveness check: finds what each unfinished task waits for, and whether that violates [`crate::progress`].
+//! The liveness check: finds what each unfinished task waits for, and whether that violates
+//! [`crate::progress`].
 //!
-//! The check is read-only and emits no events, so it does not affect the run. Its cost grows with the number of unfinished tasks and of workers.
+//! The check is read-only and emits no events, so it does not affect the run. Its cost grows with
+//! the number of unfinished tasks and of workers.
 //!
 //! | module | holds |
 //! | --- | --- |
@@ -19,10 +21,12 @@ use switchyard_base::policy::Value;
 use switchyard_consensus::Settings as _;
 use waits::{LivenessSurvey, Wait};
 
-/// The part of every progress bound that covers the fixed timers: those of the gateway, of worker reports, and of 16 consecutive message losses.
+/// The part of every progress bound that covers the fixed timers: those of the gateway, of worker
+/// reports, and of 16 consecutive message losses.
 const SLACK: Duration = Duration(10_000_000);
 
-/// The attempt number from which a task counts as livelocked, if none of its work is kept and no task ends.
+/// The attempt number from which a task counts as livelocked, if none of its work is kept and no
+/// task ends.
 const LIVELOCK_ATTEMPTS: u32 = 4;
 
 /// Number of waiting tasks per running task above which the queue counts as a backlog.
@@ -50,7 +54,8 @@ fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: Task
 }
 
 impl World {
-    /// Returns the work that is currently unfinished and the reason, with the control plane's availability metrics.
+    /// Returns the work that is currently unfinished and the reason, with the control plane's
+    /// availability metrics.
     #[inline(never)]
     pub fn progress(&self) -> Progress {
         let plane = self.replicated_plane.as_ref();
@@ -184,7 +189,9 @@ impl World {
         }
     }
 
-    /// Returns the time within which a task must make progress. It allows for several elections, failure detections and round trips, since each may be repeated and each may draw from the tail of its distribution.
+    /// Returns the time within which a task must make progress. It allows for several elections,
+    /// failure detections and round trips, since each may be repeated and each may draw from the
+    /// tail of its distribution.
     fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
         let election =

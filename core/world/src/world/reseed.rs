@@ -4,7 +4,9 @@ use super::World;
 use switchyard_base::rng::Rng;
 
 impl World {
-    /// Reseeds the random streams of arrivals, service times, latencies, losses, election timeouts and load balancers. Events that are already scheduled are unchanged, and so is the randomness of client retries, detectors, node pools and batch jobs.
+    /// Reseeds the random streams of arrivals, service times, latencies, losses, election timeouts
+    /// and load balancers. Events that are already scheduled are unchanged, and so is the
+    /// randomness of client retries, detectors, node pools and batch jobs.
     pub fn reseed(&mut self, seed: u64) {
         let network = [&mut self.network.rng, &mut self.network.impairment_rng];
         let sources = self.sources.iter_mut().flat_map(|source| source.streams());

@@ -77,7 +77,8 @@ pub(super) struct Resilience {
     is_unused: bool,
 }
 
-/// Borrows the world's [`Resilience`], which exists whenever the submodules' code runs. Unlike a method, a macro borrows only this field.
+/// Borrows the world's [`Resilience`], which exists whenever the submodules' code runs. Unlike a
+/// method, a macro borrows only this field.
 macro_rules! state {
     ($world:ident) => {
         $world.resilience.as_deref_mut().expect("hooks test for it")
@@ -110,7 +111,8 @@ impl World {
         Ok(())
     }
 
-    /// Stores the state of autoscalers and data placement, and marks the rest of [`Resilience`] as unused.
+    /// Stores the state of autoscalers and data placement, and marks the rest of [`Resilience`] as
+    /// unused.
     pub(super) fn host_elastic(&mut self, elastic: Elastic) {
         let state = self.resilience.get_or_insert_default();
         state.elastic = Some(Box::new(elastic));
@@ -222,7 +224,8 @@ impl World {
         }
     }
 
-    /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come before timeouts.
+    /// Sets a timer, unless `at` is beyond the longest possible run. At equal times, answers come
+    /// before timeouts.
     pub(super) fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
         let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) {
             Rank::Completion
@@ -268,7 +271,8 @@ impl Resilience {
         self.units.iter().flat_map(redundancy::RedundantUnits::idle)
     }
 
-    /// Returns the workers that get no tasks although they may be up: ejected workers and idle spares.
+    /// Returns the workers that get no tasks although they may be up: ejected workers and idle
+    /// spares.
     fn barred_workers(&self) -> impl Iterator<Item = NodeId> {
         self.healing.ejected.iter().copied().chain(self.spares())
     }

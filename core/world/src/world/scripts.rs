@@ -1,6 +1,8 @@
-//! Runs with scripted policies: each step is metered, and the first error of a script ends the run after its step.
+//! Runs with scripted policies: each step is metered, and the first error of a script ends the run
+//! after its step.
 //!
-//! Script operations count as simulation steps. Any limit on steps, such as that of an animation frame or of grading an exercise, therefore limits scripts too.
+//! Script operations count as simulation steps. Any limit on steps, such as that of an animation
+//! frame or of grading an exercise, therefore limits scripts too.
 
 use super::World;
 use super::scheduler::policies::PolicyChoice;
@@ -20,7 +22,8 @@ const OPERATIONS_PER_INSTANT: u64 = 3_000_000;
 /// Additional operations allowed for each task that arrives at that instant.
 const OPERATIONS_PER_ARRIVAL: u64 = 20_000;
 
-/// Maximum number of operations for computing the queue keys of one view. A script might be slow only between events, where no step would meter it.
+/// Maximum number of operations for computing the queue keys of one view. A script might be slow
+/// only between events, where no step would meter it.
 const OPERATIONS_PER_VIEW: u64 = 500_000;
 
 /// The additional state of a run with scripts.
@@ -59,12 +62,14 @@ impl PolicyChoice {
 }
 
 impl World {
-    /// Returns the script error that permanently stopped the run, if any. The metrics are then those of an unfinished run.
+    /// Returns the script error that permanently stopped the run, if any. The metrics are then
+    /// those of an unfinished run.
     pub fn script_fault(&self) -> Option<&Halt> {
         self.scripts.as_ref()?.halt.as_ref()
     }
 
-    /// Checks that no script has stopped the run, so that its partial metrics are not mistaken for results.
+    /// Checks that no script has stopped the run, so that its partial metrics are not mistaken for
+    /// results.
     ///
     /// # Errors
     /// Returns an error if there is a [`World::script_fault`].
@@ -73,7 +78,8 @@ impl World {
             .map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
     }
 
-    /// Returns the first 1,000 lines that scripts have written with `print` and `debug`. They are not part of the trace.
+    /// Returns the first 1,000 lines that scripts have written with `print` and `debug`. They are
+    /// not part of the trace.
     pub fn script_output(&self) -> &[PrintedLine] {
         self.scripts
             .as_ref()
@@ -105,7 +111,8 @@ impl World {
                 (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals)
                     .saturating_sub(scripts.operation_count),
             );
-            // `self.scripts` has been taken, so `run_steps` runs an ordinary step and does not recurse.
+            // `self.scripts` has been taken, so `run_steps` runs an ordinary step and does not
+            // recurse.
             let arrived_before = self.counts.arrived;
             let stepped = self.run_steps(until, 1, sink) == 1;
             let meter::MeterReading { operations_spent, halt, printed } = meter::stop(self.now);
@@ -129,7 +136,9 @@ impl World {
         (self.steps - start).min(max_steps)
     }
 
-    /// Returns the current values of the variables available to a script of `role`, in script syntax. They describe the next task (or else a running one), the first node that is up, and the first autoscaler's last evaluation. Variables without a value are omitted.
+    /// Returns the current values of the variables available to a script of `role`, in script
+    /// syntax. They describe the next task (or else a running one), the first node that is up, and
+    /// the first autoscaler's last evaluation. Variables without a value are omitted.
     pub fn script_values(&self, role: Role) -> Vec<(&'static str, String)> {
         let script = self
             .active_policies

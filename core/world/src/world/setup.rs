@@ -1,4 +1,5 @@
-//! The immutable configuration of a run: names, sources, distances. Shared by all clones of a world.
+//! The immutable configuration of a run: names, sources, distances. Shared by all clones of a
+//! world.
 
 use super::scripts::share_names;
 use crate::world::clients::keys::{KeyNames, TaskKey};
@@ -46,7 +47,8 @@ pub(in crate::world) struct Setup {
     pub services: Vec<ServiceSetup>,
     /// The dependency graph of the tasks that the scenario lists explicitly.
     pub graph: Option<Graph>,
-    /// The source index and the index in its `listed_tasks` for each graph vertex. Empty without a graph.
+    /// The source index and the index in its `listed_tasks` for each graph vertex. Empty without a
+    /// graph.
     pub vertices: Vec<(u16, u32)>,
     /// The work of each vertex, as predicted if the predictor gives a value.
     pub vertex_work: Vec<Duration>,
@@ -67,7 +69,8 @@ pub(in crate::world) struct Setup {
 pub(in crate::world) struct SourceSetup {
     pub class: ClassId,
     pub generator: Option<TaskGenerator>,
-    /// The service-time distribution. Invariant: it is present if the source has a generator, or if its tasks come from calls or a closed loop.
+    /// The service-time distribution. Invariant: it is present if the source has a generator, or if
+    /// its tasks come from calls or a closed loop.
     pub service: Option<Sampler>,
     /// The explicitly listed tasks, in order of arrival.
     pub listed_tasks: Vec<ListedTask>,
@@ -186,7 +189,8 @@ impl Setup {
         self.region_latencies[a.index() * self.regions.len() + b.index()]
     }
 
-    /// Returns the great-circle distance between two regions, if the scenario gives their coordinates.
+    /// Returns the great-circle distance between two regions, if the scenario gives their
+    /// coordinates.
     pub fn kilometres(&self, a: RegionId, b: RegionId) -> Option<f64> {
         let coordinates =
             |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
@@ -205,7 +209,8 @@ impl Setup {
         RegionId(index.unwrap_or(0) as u16)
     }
 
-    /// Converts `overrides` to the simulation's units, taking missing values from `defaults`. Tenants must already be registered.
+    /// Converts `overrides` to the simulation's units, taking missing values from `defaults`.
+    /// Tenants must already be registered.
     pub fn task_attributes(
         &self,
         overrides: TaskTraits<'_>,

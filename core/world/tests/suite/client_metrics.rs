@@ -1,4 +1,5 @@
-//! The success rate, outage and goodput of systems that are deadlocked, overloaded, faulty or still warming up.
+//! The success rate, outage and goodput of systems that are deadlocked, overloaded, faulty or still
+//! warming up.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::RunConfig;

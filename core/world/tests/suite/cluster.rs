@@ -1,4 +1,5 @@
-//! Tests of nodes and their containers: lost nodes, daemons, limits on containers and devices, and clusters that start out running.
+//! Tests of nodes and their containers: lost nodes, daemons, limits on containers and devices, and
+//! clusters that start out running.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -250,7 +251,8 @@ fn initially_placed_containers_keep_running() {
                 .collect::<Vec<_>>(),
             [(4, 0), (2, 0), (0, 1)]
         );
-        // Containers that were already running are not started again, so only the other three start.
+        // Containers that were already running are not started again, so only the other three
+        // start.
         assert_eq!(
             event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(),
             3
@@ -269,7 +271,8 @@ fn versions_are_spread_apart_from_each_other() {
              script: [{{at: 10s, update: {{service: web, image: two}}}}]\n"
         )
     };
-    // Each node has an old replica, so no new replica finds a node unless the anti-affinity applies only within a version.
+    // Each node has an old replica, so no new replica finds a node unless the anti-affinity applies
+    // only within a version.
     assert_eq!(run(&text("")).0.view().services[0].ready, 2);
     assert_eq!(run(&text("")).0.view().services[0].updated, 2);
     let view = run(&text(", match_label_keys: [pod-template-hash]")).0.view();

@@ -1,4 +1,5 @@
-//! Tests of combined features, in scenarios that are small enough to work out on paper. Each comment has the calculation.
+//! Tests of combined features, in scenarios that are small enough to work out on paper. Each
+//! comment has the calculation.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
@@ -89,7 +90,8 @@ fn round_robin_takes_turns_among_replicas_and_among_the_nodes_that_they_call() {
     );
 }
 
-/// 100 requests are answered. Those from 10.1 to 29 s have stalled, the first in the second from 11 to 12 s.
+/// 100 requests are answered. Those from 10.1 to 29 s have stalled, the first in the second from 11
+/// to 12 s.
 #[test]
 fn a_hung_container_is_an_outage_for_clients_that_never_give_up() {
     let text = "until: 30s, nodes: [{}], policies: {client: {}},
@@ -101,7 +103,8 @@ fn a_hung_container_is_an_outage_for_clients_that_never_give_up() {
     );
 }
 
-/// The request runs from 1 to 3 s. The container is restarted at 5 s and ready at 6 s, and all 4 s of work follow.
+/// The request runs from 1 to 3 s. The container is restarted at 5 s and ready at 6 s, and all 4 s
+/// of work follow.
 #[test]
 fn a_request_begins_anew_after_a_crash_a_backoff_and_a_start_up() {
     let text = "until: 20s, nodes: [{}], workload: [{class: a, tasks: [{arrival: 1s, work: 4s}]}],
@@ -109,7 +112,8 @@ fn a_request_begins_anew_after_a_crash_a_backoff_and_a_start_up() {
     check(&[WEB_SERVES_CLASS_A, text], &[("all.turnaround.max", 9.0), ("all.wait.max", 3.0)]);
 }
 
-/// The first request runs from 0 to 1 and from 4 to 5 s. The second waits for those 2 s, and ends at 6 s.
+/// The first request runs from 0 to 1 and from 4 to 5 s. The second waits for those 2 s, and ends
+/// at 6 s.
 #[test]
 fn a_request_returns_from_io_and_preempts_another() {
     let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}}],
@@ -121,7 +125,8 @@ fn a_request_returns_from_io_and_preempts_another() {
     );
 }
 
-/// 8 wide tasks go to 2 nodes and 8 narrow ones to 4. They use 2.4 of 5 × 20 + 10 processor seconds.
+/// 8 wide tasks go to 2 nodes and 8 narrow ones to 4. They use 2.4 of 5 × 20 + 10 processor
+/// seconds.
 #[test]
 fn tasks_of_two_widths_take_turns_and_a_removed_node_counts_for_its_time() {
     let text = "until: 20s, nodes: [{count: 2, cpu: 2}, {count: 2}], script: [{at: 10s, remove_node: w4}],
@@ -133,7 +138,8 @@ fn tasks_of_two_widths_take_turns_and_a_removed_node_counts_for_its_time() {
     );
 }
 
-/// The disruption budget blocks the drains. The removed replica finishes 1 request and hands 1 over, so the requests take 2, 2, 4 and 6 s.
+/// The disruption budget blocks the drains. The removed replica finishes 1 request and hands 1
+/// over, so the requests take 2, 2, 4 and 6 s.
 #[test]
 fn a_replica_that_is_scaled_away_hands_its_queue_to_one_on_a_cordoned_node() {
     let text = "until: 10s, nodes: [{count: 2}], workload: [{class: a, tasks: [{arrival: 1s, work: 2s}]}],
@@ -171,7 +177,8 @@ fn weights_hold_in_a_tier_before_a_slow_database() {
     );
 }
 
-/// The task loses 1 s of work on `w1`, then takes 4 s and 1 s of I/O on `w2`. The nodes exist for 1 and 10 s.
+/// The task loses 1 s of work on `w1`, then takes 4 s and 1 s of I/O on `w2`. The nodes exist for 1
+/// and 10 s.
 #[test]
 fn a_task_with_io_begins_anew_when_its_node_is_removed() {
     let text = "until: 10s, nodes: [{count: 2}], script: [{at: 1s, remove_node: w1}],
@@ -187,7 +194,8 @@ fn a_task_with_io_begins_anew_when_its_node_is_removed() {
     );
 }
 
-/// The second request times out at 1.5 s, runs in vain until 2 s, and is tried again from 2.5 to 3.5 s.
+/// The second request times out at 1.5 s, runs in vain until 2 s, and is tried again from 2.5 to
+/// 3.5 s.
 #[test]
 fn a_timeout_in_a_replica_s_queue_wastes_an_attempt() {
     let text =
@@ -210,7 +218,8 @@ fn shortest_first_with_best_fit_by_memory() {
     check(&[text], &[("makespan", 4.0), ("all.wait.mean", 1.0 / 3.0)]);
 }
 
-/// Each replica has half of the processor until the lone request ends at 2 s. The 2 others then share all of it for 1 s.
+/// Each replica has half of the processor until the lone request ends at 2 s. The 2 others then
+/// share all of it for 1 s.
 #[test]
 fn processor_sharing_within_replicas_that_share_a_processor() {
     let text = "until: 10s, nodes: [{}], policies: {queue: processor_sharing},
@@ -255,7 +264,8 @@ fn a_paused_replica_has_an_overdue_request_at_the_end() {
     );
 }
 
-/// A container holds 1 of 3 processors and a task another until 2 s, so the gang runs from 2 to 3 s.
+/// A container holds 1 of 3 processors and a task another until 2 s, so the gang runs from 2 to 3
+/// s.
 #[test]
 fn a_gang_waits_for_a_task_beside_a_container() {
     let text = "until: 10s, nodes: [{cpu: 3}], policies: {binding: late}, workload: [{tasks: [{work: 2s}]}],
@@ -314,7 +324,8 @@ fn statistics_without_samples_fail_their_expectations() {
     assert_eq!(met.map(|claim| claim.name).collect::<Vec<_>>(), ["tasks.completed"]);
 }
 
-/// `b` waits from 1 to 2 s. Its worker is then declared dead, but goes on with it while the other worker runs it too.
+/// `b` waits from 1 to 2 s. Its worker is then declared dead, but goes on with it while the other
+/// worker runs it too.
 #[test]
 fn a_task_that_runs_on_two_workers_at_once_keeps_its_wait() {
     let text = "until: 60s, nodes: [{count: 2}], policies: {detect: {heartbeat: 100ms, timeout: 1s}},

@@ -1,4 +1,6 @@
-//! Properties that every queue discipline must have: it completes all tasks under early and late binding, on several nodes, with a placement policy, when it is activated in the middle of a run, and when the leader changes.
+//! Properties that every queue discipline must have: it completes all tasks under early and late
+//! binding, on several nodes, with a placement policy, when it is activated in the middle of a run,
+//! and when the leader changes.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -23,7 +25,8 @@ fn discipline_keys() -> impl Iterator<Item = &'static str> {
     Queue::TABLE.iter().map(|entry| entry.key)
 }
 
-/// Returns the bars of the Gantt chart as `(task, start, end)`. Adjacent bars of one task are merged.
+/// Returns the bars of the Gantt chart as `(task, start, end)`. Adjacent bars of one task are
+/// merged.
 fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
     let mut bars: Vec<(u32, u64, u64)> = Vec::new();
     let mut running = BTreeMap::new();
@@ -154,7 +157,8 @@ fn every_discipline_survives_a_leader_change() {
 
 #[test]
 fn urgent_task_preempts_the_least_urgent_tasks_of_one_node() {
-    // The urgent task needs three processors, so it preempts the two tasks of priority 8 on w2, not the one of priority 9 on w1.
+    // The urgent task needs three processors, so it preempts the two tasks of priority 8 on w2, not
+    // the one of priority 9 on w1.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 3}, {cpu: 3}]
 policies: {binding: late, queue: {priority: {preemptive: true}}, balance: least_connections}
@@ -184,7 +188,8 @@ workload:
 
 #[test]
 fn backfilling_overrides_the_balancer_with_its_planned_node() {
-    // `wide` has a reservation on w2 at 4 s. `filler` would delay it there, so it must run on w1, whatever the balancer prefers.
+    // `wide` has a reservation on w2 at 4 s. `filler` would delay it there, so it must run on w1,
+    // whatever the balancer prefers.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 3}, {cpu: 3}]
 policies: {binding: late, queue: easy, balance: greedy}
@@ -225,7 +230,8 @@ workload:
     }
 }
 
-/// Returns the first start time of each task of the class `late`, in microseconds, and the number of preemptions.
+/// Returns the first start time of each task of the class `late`, in microseconds, and the number
+/// of preemptions.
 fn late_starts_and_preemptions(trace: &Trace) -> (Vec<u64>, usize) {
     let mut late = Vec::new();
     let mut starts = Vec::new();
@@ -243,7 +249,8 @@ fn late_starts_and_preemptions(trace: &Trace) -> (Vec<u64>, usize) {
     (starts, preempted)
 }
 
-/// Returns a scenario in which one tenant fills eight processors with one-hour tasks and another arrives a minute later.
+/// Returns a scenario in which one tenant fills eight processors with one-hour tasks and another
+/// arrives a minute later.
 fn late_tenant_scenario(queue: &str, late_settings: &str, rest: &str) -> String {
     let tasks = "arrivals: {uniform: {low: 1ms, high: 1ms}}, service: {fixed: 3600s}, limit: 12";
     format!(
@@ -265,7 +272,8 @@ fn a_later_tenant_gets_its_share_back_within_a_second() {
         assert_eq!(starts[0] / 1_000_000, 3_600, "{key} without reclaim");
         assert_eq!(preempted, 0, "{key} without reclaim");
         let queue = format!("{{{key}: {{reclaim: true}}}}");
-        // `share` is the late tenant's share in tasks, and `victims` the number of tasks preempted for it.
+        // `share` is the late tenant's share in tasks, and `victims` the number of tasks preempted
+        // for it.
         for (late_settings, share, victims) in
             [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)]
         {

@@ -1,4 +1,5 @@
-//! Tests of a scenario's `expect` section against a run. They are not unit tests, because a unit test that runs a world would compile all of the simulation a second time.
+//! Tests of a scenario's `expect` section against a run. They are not unit tests, because a unit
+//! test that runs a world would compile all of the simulation a second time.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;

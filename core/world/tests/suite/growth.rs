@@ -1,4 +1,6 @@
-//! Tests of how the cost of a placement grows with the central queue; see [`switchyard_support::growth`]. The cost is counted in a whole world, since it includes the dispatcher's search for the tasks that a policy sees.
+//! Tests of how the cost of a placement grows with the central queue; see
+//! [`switchyard_support::growth`]. The cost is counted in a whole world, since it includes the
+//! dispatcher's search for the tasks that a policy sees.
 
 #![cfg(not(target_arch = "wasm32"))]
 

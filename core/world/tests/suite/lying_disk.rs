@@ -1,4 +1,5 @@
-//! Tests of the safety invariants under a *lying disk*, which breaks Raft's assumptions by reporting writes as durable and then losing them.
+//! Tests of the safety invariants under a *lying disk*, which breaks Raft's assumptions by
+//! reporting writes as durable and then losing them.
 
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
@@ -15,7 +16,8 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// Returns a scenario in which the majority changes from `n1` and `n2` to `n2` and `n3` at time `at`. At that time `n2` crashes and loses up to `lost_writes` writes.
+/// Returns a scenario in which the majority changes from `n1` and `n2` to `n2` and `n3` at time
+/// `at`. At that time `n2` crashes and loses up to `lost_writes` writes.
 fn between_two_majorities(at: &str, lost_writes: &str) -> String {
     format!(
         "version: 1
@@ -64,7 +66,8 @@ fn a_lost_vote_elects_two_leaders_in_one_term() {
 
 #[test]
 fn a_lost_entry_elects_a_leader_without_what_was_committed() {
-    // The two lost writes are the task's submission and its assignment. The vote in term 1 is older and survives.
+    // The two lost writes are the task's submission and its assignment. The vote in term 1 is older
+    // and survives.
     let text = between_two_majorities("1s", "2")
         .replace("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
     let (world, _) = run(&text);
@@ -84,7 +87,8 @@ fn honest_disk_violates_no_invariant_in_the_same_scenario() {
     }
 }
 
-/// The fault is off by default. When it is on, some seeds violate an invariant, but none aborts the run.
+/// The fault is off by default. When it is on, some seeds violate an invariant, but none aborts the
+/// run.
 #[test]
 fn random_lying_disks_violate_several_invariants() {
     let scenario = |seed: u64, extra_faults: &str| {

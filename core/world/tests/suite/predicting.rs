@@ -1,4 +1,5 @@
-//! Tests of work prediction: queue disciplines and balancers use the predicted work, while execution uses the actual work.
+//! Tests of work prediction: queue disciplines and balancers use the predicted work, while
+//! execution uses the actual work.
 
 use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
@@ -132,7 +133,8 @@ workload:
 
 #[test]
 fn a_task_that_outlives_its_prediction_looks_almost_done() {
-    // The task is estimated at 1 s and takes 9 s. After 1 s no other task seems shorter, so none preempts it.
+    // The task is estimated at 1 s and takes 9 s. After 1 s no other task seems shorter, so none
+    // preempts it.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 1}]
 policies: {queue: srtf, predict: estimate}

@@ -1,4 +1,5 @@
-//! Tests of container health checks and restarts, with the times that follow from the rules of Kubernetes and Docker.
+//! Tests of container health checks and restarts, with the times that follow from the rules of
+//! Kubernetes and Docker.
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
@@ -47,7 +48,8 @@ fn container_becomes_ready_when_its_checks_pass() {
         ("readiness: {delay: 0, interval: 10s}", Some(0.0)),
         ("start: 4s, readiness: {delay: 180s, interval: 10s}", Some(180.0)),
         ("readiness: {delay: 5s, interval: 10s, successes: 3}", Some(25.0)),
-        // Passing liveness does not make a container ready, and readiness does not wait for the liveness probe.
+        // Passing liveness does not make a container ready, and readiness does not wait for the
+        // liveness probe.
         ("start: 4s, liveness: {delay: 100s, interval: 10s}", Some(4.0)),
         (
             "start: 4s, liveness: {delay: 0, interval: 10s, retries: 9}, readiness: {delay: 7s, interval: 1s}",
@@ -103,7 +105,8 @@ fn hung_container_is_unready_until_liveness_restarts_it() {
          retries: 3}, restart: {first: 0}, fails: {after: {fixed: 21s}, how: hang, times: 1}",
         200,
     );
-    // Readiness is checked at 25 s and times out at 26 s. Liveness is checked at 30, 41 and 52 s, timing out 1 s later each time.
+    // Readiness is checked at 25 s and times out at 26 s. Liveness is checked at 30, 41 and 52 s,
+    // timing out 1 s later each time.
     assert_eq!(
         event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })),
         [26.0]

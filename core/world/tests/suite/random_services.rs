@@ -1,4 +1,5 @@
-//! Checks invariants at every step for random services on random nodes, while nodes fail, are drained, join and leave.
+//! Checks invariants at every step for random services on random nodes, while nodes fail, are
+//! drained, join and leave.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -111,7 +111,8 @@ fn a_failover_under_compare_takes_the_earlier_of_two_fresh_timeouts() {
 
 #[test]
 fn a_leader_sends_while_it_writes() {
-    // A round trip takes 60 ms and a write 40 ms. Paxos has two phases, and its promise is durable before its Prepare leaves.
+    // A round trip takes 60 ms and a write 40 ms. Paxos has two phases, and its promise is durable
+    // before its Prepare leaves.
     for (protocol, expected) in
         [("raft", 0.1), ("multi_paxos", 0.1), ("zab", 0.1), ("vr", 0.1), ("paxos", 0.24)]
     {

@@ -1,4 +1,6 @@
-//! Tests of client sessions: a repeated request is recorded once and gets the same answer as the first time (Raft paper section 8; dissertation section 6.3). Also tests workers that come back under another leader.
+//! Tests of client sessions: a repeated request is recorded once and gets the same answer as the
+//! first time (Raft paper section 8; dissertation section 6.3). Also tests workers that come back
+//! under another leader.
 
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -32,7 +34,8 @@ script:
     )
 }
 
-/// A repeated submission: the task, its session, its serial number in the session, and the log index of the original entry.
+/// A repeated submission: the task, its session, its serial number in the session, and the log
+/// index of the original entry.
 type Repeat = (TaskId, u32, u32, u64);
 
 /// Returns how often each task was recorded, and all repeated submissions.
@@ -76,7 +79,8 @@ fn repeated_submission_gets_the_original_answer() {
     assert!(first.values().all(|(.., serial, index)| *serial <= 40 && *index > 1));
 }
 
-/// The leader crashes after recording a request and before answering it. The next leader answers from its own copy of the ledger.
+/// The leader crashes after recording a request and before answering it. The next leader answers
+/// from its own copy of the ledger.
 #[test]
 fn the_next_leader_knows_what_the_last_one_answered() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
@@ -93,7 +97,8 @@ fn the_next_leader_knows_what_the_last_one_answered() {
     assert!(by_another.count() > 0);
 }
 
-/// A ledger with a limit of one session closes it whenever the other client opens its own. Nothing is lost or done twice.
+/// A ledger with a limit of one session closes it whenever the other client opens its own. Nothing
+/// is lost or done twice.
 #[test]
 fn clients_whose_session_was_closed_open_another() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
@@ -121,7 +126,8 @@ fn without_faults_no_session_is_opened_and_nothing_repeated() {
     assert_eq!(world.view().control[0].sessions, 2);
 }
 
-/// A worker that one leader declared dead comes back under the next, still running a task that has been reassigned.
+/// A worker that one leader declared dead comes back under the next, still running a task that has
+/// been reassigned.
 #[test]
 fn new_leader_recalls_stale_attempts_from_a_returning_worker() {
     let text = "version: 1

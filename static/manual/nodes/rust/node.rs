@@ -1,6 +1,9 @@
-//! A node for `echo` and `broadcast` in 1 file, with the standard library alone: `rustc --edition 2021 node.rs`.
+//! A node for `echo` and `broadcast` in 1 file, with the standard library alone:
+//! `rustc --edition 2021 node.rs`.
 //!
-//! Every 200 ms the node sends all the values it has seen to all other nodes, so a lost message needs no separate retry. Values are kept as raw JSON text. A larger program would use `serde_json`.
+//! Every 200 ms the node sends all the values it has seen to all other nodes, so a lost message
+//! needs no separate retry. Values are kept as raw JSON text. A larger program would use
+//! `serde_json`.
 
 use std::collections::BTreeSet;
 use std::io::stdin;

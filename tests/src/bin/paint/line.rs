@@ -1,4 +1,5 @@
-//! A TCP proxy that simulates a slow network link. The browser's own throttling would not apply to its service worker.
+//! A TCP proxy that simulates a slow network link. The browser's own throttling would not apply to
+//! its service worker.
 
 use anyhow::Result;
 use std::io::{self, Read as _, Write as _};

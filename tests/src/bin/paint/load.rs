@@ -1,4 +1,7 @@
-//! Measures page loads over a slow link with gzipped files: the time until the headline and the static preview ("still") are painted, the time until the program runs, and the longest browser task while a key is pressed twice a second. The first visit has an empty cache, and a second visit follows it.
+//! Measures page loads over a slow link with gzipped files: the time until the headline and the
+//! static preview ("still") are painted, the time until the program runs, and the longest browser
+//! task while a key is pressed twice a second. The first visit has an empty cache, and a second
+//! visit follows it.
 
 use crate::harness::{Page, copy_under, root, visit_at};
 use crate::line::SlowLink;
@@ -13,7 +16,8 @@ use xtask::{files::files, server::Server, site};
 
 const ROUNDS: usize = 3;
 const PAGES: [&str; 3] = ["play/", "play/#metastable", "learn/en/queues.html"];
-/// The simulated links, each with the time in milliseconds within which a first visit must be running.
+/// The simulated links, each with the time in milliseconds within which a first visit must be
+/// running.
 const LINKS: [(SlowLink, f64); 2] = [
     (SlowLink { megabits: 1.6, round_trip: Duration::from_millis(150) }, 12_000.0),
     (SlowLink { megabits: 10.0, round_trip: Duration::from_millis(40) }, 3_000.0),
@@ -22,7 +26,8 @@ const STILL_MS_MAX: f64 = 1_500.0;
 const REVISIT_MS_MAX: f64 = 1_000.0;
 const TASK_MS_MAX: f64 = 300.0;
 
-/// The timings of a visit in milliseconds. `still` and `running` count from the navigation, and `task` is the length of the longest task.
+/// The timings of a visit in milliseconds. `still` and `running` count from the navigation, and
+/// `task` is the length of the longest task.
 #[derive(Deserialize)]
 struct Visit {
     still: f64,

@@ -1,6 +1,11 @@
-//! Benchmarks the production web page in a browser without a GPU. It measures the script time per frame against plain JavaScript that paints as many shapes, and the seek time and memory for a simulated hour with more than a million events. [`load`] times visits over slow links. `cargo xtask bench --only paint` builds the page and runs this program.
+//! Benchmarks the production web page in a browser without a GPU. It measures the script time per
+//! frame against plain JavaScript that paints as many shapes, and the seek time and memory for a
+//! simulated hour with more than a million events. [`load`] times visits over slow links.
+//! `cargo xtask bench --only paint` builds the page and runs this program.
 //!
-//! The page and the baseline script alternate, so that other load on the machine affects both, and their ratio is what matters. A frame of the page includes the simulation, the painting and, ten times a second, the panels. The program fails if a target is missed.
+//! The page and the baseline script alternate, so that other load on the machine affects both, and
+//! their ratio is what matters. A frame of the page includes the simulation, the painting and, ten
+//! times a second, the panels. The program fails if a target is missed.
 
 mod line;
 mod load;
@@ -33,7 +38,8 @@ const SEEKS: usize = 20;
 const SEEK_MS_MAX: f64 = 100.0;
 const MB_MAX: f64 = 200.0;
 
-/// Returns a scenario with `workers` workers. Each sends a heartbeat every second, which is in flight for about a fifth of that time.
+/// Returns a scenario with `workers` workers. Each sends a heartbeat every second, which is in
+/// flight for about a fifth of that time.
 fn large_cluster(workers: u32) -> Result<Scenario> {
     let rate = workers / 40;
     let text = format!(
@@ -102,7 +108,8 @@ async fn measure_frames(page: &Page) -> Result<Frames> {
     Frames::from_samples(&frames)
 }
 
-/// Measures the real page at a tenth of real time, as a user who watches single messages would run it.
+/// Measures the real page at a tenth of real time, as a user who watches single messages would run
+/// it.
 async fn measure_page(page: &Page, fragment: &str) -> Result<Frames> {
     page.open(fragment).await?;
     page.set_speed("-", "1/10×").await?;

@@ -18,7 +18,8 @@ pub const LAWS: [Law<Record>; 10] = [
     ("the waits of the CSV", exported_waits),
 ];
 
-/// Checks that the runs between the start of one run and the end of a later one do no more work than `cpu` processors can. The starts are sampled.
+/// Checks that the runs between the start of one run and the end of a later one do no more work
+/// than `cpu` processors can. The starts are sampled.
 fn check_capacity(setup: &Setup, runs: &[&Run], cpu: f64) -> Verdict {
     for first in runs.iter().step_by(runs.len() / 40 + 1) {
         let mut work = 0.0;
@@ -51,7 +52,8 @@ fn container_limits(Record { setup, events, .. }: &Record) -> Verdict {
     for run in &events.runs {
         check_capacity(setup, &[run], limit)?;
     }
-    // A container that is scaled down, evicted or presumed lost finishes its requests while its replacement already runs.
+    // A container that is scaled down, evicted or presumed lost finishes its requests while its
+    // replacement already runs.
     if service.max > service.replicas || !setup.detect.is_empty() || setup.script.contains("drain")
     {
         return Ok(false);

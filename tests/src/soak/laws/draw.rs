@@ -1,4 +1,5 @@
-//! A random combination of scenario features, kept as separate fields so that a test can override each.
+//! A random combination of scenario features, kept as separate fields so that a test can override
+//! each.
 
 use crate::soak::{any_policy, one_of};
 use switchyard::balance::Balance;
@@ -25,7 +26,8 @@ pub struct Setup {
     pub nodes: u64,
     pub cpu: f64,
     pub speed: f64,
-    /// The tasks of the class `main`, which are distributed round-robin over `sources` workload sources.
+    /// The tasks of the class `main`, which are distributed round-robin over `sources` workload
+    /// sources.
     pub tasks: Vec<Task>,
     pub sources: usize,
     pub task_cpu: f64,
@@ -36,7 +38,8 @@ pub struct Setup {
     pub is_late_binding: bool,
     pub queue: &'static str,
     pub balance: &'static str,
-    // The remaining fields are YAML fragments: entries of lists and mappings, with their separating commas.
+    // The remaining fields are YAML fragments: entries of lists and mappings, with their separating
+    // commas.
     pub clients: &'static str,
     pub admission: &'static str,
     pub detect: &'static str,

@@ -1,4 +1,5 @@
-//! Equivalence laws: two scenarios that describe the same system must give the same result for every task.
+//! Equivalence laws: two scenarios that describe the same system must give the same result for
+//! every task.
 
 use super::draw::{MILD_FAULTS, Service, Setup};
 use super::record::Record;
@@ -48,7 +49,8 @@ fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     Ok(true)
 }
 
-/// Returns `setup` with early binding on plain nodes, and without what tiers would share: the replicated log, and the faults that move containers.
+/// Returns `setup` with early binding on plain nodes, and without what tiers would share: the
+/// replicated log, and the faults that move containers.
 fn plain(setup: &Setup) -> Setup {
     let script =
         if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };

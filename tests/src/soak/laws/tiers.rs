@@ -1,4 +1,5 @@
-//! Relations between metrics that must hold for service tiers that call each other. They use a separate random scenario: a web tier calls `a` and `b`, and `a` may call `b`.
+//! Relations between metrics that must hold for service tiers that call each other. They use a
+//! separate random scenario: a web tier calls `a` and `b`, and `a` may call `b`.
 
 use super::{Law, Verdict, check_at_most, check_close};
 use crate::soak::{any_policy, one_of};
@@ -169,7 +170,8 @@ fn count(tiers: &Tiers) -> Verdict {
     check_close("the calls to b", value(&view, "layers.b.requests"), 3.0 * REQUESTS)
 }
 
-/// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that the worker is busy for as long as its request is at the tier.
+/// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that
+/// the worker is busy for as long as its request is at the tier.
 fn held_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
     let [free, held] = ["false", "true"].map(|holds_worker| {
@@ -194,7 +196,10 @@ fn warm_up(tiers: &Tiers) -> Verdict {
     agree([full_run, after_warm_up], &["tally.arrived"])
 }
 
-/// Checks that a tier served by replicas behaves like plain nodes. A worker with replicas redistributes its processors after each request, which changes the order of simultaneous decisions. Ties then break differently and the balancer sees other loads, so only the counts are compared if ties can occur.
+/// Checks that a tier served by replicas behaves like plain nodes. A worker with replicas
+/// redistributes its processors after each request, which changes the order of simultaneous
+/// decisions. Ties then break differently and the balancer sees other loads, so only the counts are
+/// compared if ties can occur.
 fn served(tiers: &Tiers) -> Verdict {
     let service = "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
     agree(

@@ -8,7 +8,8 @@ use switchyard::scenario::{Input, Step};
 use switchyard::view::{ControlView, View};
 use switchyard::world::World;
 
-/// The part of every bound that covers fixed times: the timers of the gateway and the workers, and the backlog of a slow disk.
+/// The part of every bound that covers fixed times: the timers of the gateway and the workers, and
+/// the backlog of a slow disk.
 const BOUND_FIXED: Duration = Duration::from_millis(20_000);
 
 /// The part of every bound that is counted in shortest election timeouts.
@@ -69,7 +70,8 @@ impl Run<'_> {
         })
     }
 
-    /// Every connected replica has to reach what is committed now, however much is committed meanwhile.
+    /// Every connected replica has to reach what is committed now, however much is committed
+    /// meanwhile.
     fn check_catch_up(&mut self) -> Result<(), String> {
         let committed = self.view.control_tally.entries;
         self.eventually("a connected replica does not catch up", |run| {
@@ -77,7 +79,8 @@ impl Run<'_> {
         })
     }
 
-    /// Checks that replicas keep up under load. A replica that only receives snapshots reaches old commits, but never gets close to the leader.
+    /// Checks that replicas keep up under load. A replica that only receives snapshots reaches old
+    /// commits, but never gets close to the leader.
     fn check_lag(&mut self) -> Result<(), String> {
         for _ in 0..self.bound_in_timeouts() / LAG_TIMEOUTS {
             let committed = self.view.control_tally.entries;
@@ -120,7 +123,8 @@ impl Run<'_> {
         self.require(was_available, "a control plane that commits is reported as unavailable")
     }
 
-    /// The first election may be contested. Once all nodes have agreed on its result, the leader must stay.
+    /// The first election may be contested. Once all nodes have agreed on its result, the leader
+    /// must stay.
     fn check_stability(&mut self) -> Result<(), String> {
         for _ in 0..2 {
             self.advance(3);
@@ -139,7 +143,8 @@ impl Run<'_> {
         self.require(is_exempt || has_only_grown, "a healthy backup is removed")
     }
 
-    /// Checks that a write in an idle system takes one round trip and one disk write after it has reached the leader.
+    /// Checks that a write in an idle system takes one round trip and one disk write after it has
+    /// reached the leader.
     fn check_write_latency(&mut self) -> Result<(), String> {
         let system = &self.case.system;
         let has_more_steps = system.is_primary_backup() || system.protocol == "paxos";
@@ -188,7 +193,8 @@ impl Run<'_> {
         is_server && leaders.all(|leader| leader.replica.membership.everybody().contains(node.id))
     }
 
-    /// Returns whether earlier faults have left the system depending on a node with the lasting fault.
+    /// Returns whether earlier faults have left the system depending on a node with the lasting
+    /// fault.
     fn needs_faulty_node(&self) -> bool {
         let is_faulty = |id: ReplicaId| self.connected().all(|node| node.id != id);
         if self.case.system.is_primary_backup() {

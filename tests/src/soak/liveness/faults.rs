@@ -1,4 +1,5 @@
-//! Draws the faults of a run: temporary ones, and at most one that lasts. All times are in microseconds.
+//! Draws the faults of a run: temporary ones, and at most one that lasts. All times are in
+//! microseconds.
 
 use super::Random;
 use super::system::System;
@@ -125,7 +126,8 @@ impl FaultGenerator<'_> {
         self.nodes[self.random.between(0, count - 1) as usize].clone()
     }
 
-    /// Returns the index of the node that the next fault strikes. A distant node is preferred, since it recovers most slowly.
+    /// Returns the index of the node that the next fault strikes. A distant node is preferred,
+    /// since it recovers most slowly.
     fn victim(&mut self) -> u64 {
         let delays = self.system.delays;
         match self.nodes.iter().position(|node| *node == format!("n{}", delays.distant_node)) {
@@ -138,7 +140,8 @@ impl FaultGenerator<'_> {
         (self.system.nodes - 1) / 2
     }
 
-    /// Draws faults of a few kinds only, so that the kinds do not undo each other's effects in every run.
+    /// Draws faults of a few kinds only, so that the kinds do not undo each other's effects in
+    /// every run.
     fn temporary_faults(&mut self) {
         let timeout = self.system.timeout;
         let supported = Kind::supported_by(self.system);
@@ -233,7 +236,8 @@ impl FaultGenerator<'_> {
         }
     }
 
-    /// Returns the only node whose disk may lose writes. The view service has no second copy, so it is never chosen.
+    /// Returns the only node whose disk may lose writes. The view service has no second copy, so it
+    /// is never chosen.
     fn damaged_node(&self) -> &str {
         if self.system.is_primary_backup() { "n2" } else { &self.nodes[self.nodes.len() - 1] }
     }
@@ -280,7 +284,8 @@ impl FaultGenerator<'_> {
             Lasting::Removed => vec![format!("remove_member: {}", faulty[0])],
             Lasting::DiskFull => faulty.iter().map(|node| format!("fill_disk: {node}")).collect(),
         };
-        // A node with a fast clock campaigns first, and must not keep the others from being elected.
+        // A node with a fast clock campaigns first, and must not keep the others from being
+        // elected.
         self.faults.has_fast_clock = system.has("reads", "read_index")
             && system.delays.round_trip() < system.timeout / 8
             && self.random.one_in(3);

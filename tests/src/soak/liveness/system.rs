@@ -1,7 +1,9 @@
-//! Draws a system: the protocol's parameters, the delays of links and disks, the workers and the load.
+//! Draws a system: the protocol's parameters, the delays of links and disks, the workers and the
+//! load.
 //!
-//! All times are in microseconds. Delays are drawn as shares of the shortest timeout, and the load stays below what the
-//! parameters let the protocol commit. So a correct protocol makes progress in every system.
+//! All times are in microseconds. Delays are drawn as shares of the shortest timeout, and the load
+//! stays below what the parameters let the protocol commit. So a correct protocol makes progress in
+//! every system.
 
 use super::Random;
 use std::collections::BTreeMap;
@@ -45,7 +47,9 @@ pub(super) struct Delays {
 
 impl Delays {
     fn draw(protocol: &str, nodes: u64, timeout: u64, random: &mut Random) -> Self {
-        // The budgets are the percentages of the timeout that a message and a write may take together. Paxos needs two round trips for an election, and a primary has to renew its lease before the previous one ends.
+        // The budgets are the percentages of the timeout that a message and a write may take
+        // together. Paxos needs two round trips for an election, and a primary has to renew its
+        // lease before the previous one ends.
         let (near_budget, far_budget) = match protocol {
             "paxos" => (20, 55),
             "primary_backup" => (22, 28),
@@ -168,7 +172,8 @@ impl System {
         ] {
             self.set(key, !random.one_in(3));
         }
-        // Without fast backtracking, a new leader needs a round trip for each entry that a follower lacks.
+        // Without fast backtracking, a new leader needs a round trip for each entry that a follower
+        // lacks.
         if self.rate * self.delays.round_trip() as f64 > SECOND as f64 / 2.0 {
             self.set("fast_backtracking", true);
         }
@@ -184,7 +189,8 @@ impl System {
     }
 
     fn draw_sizes(&mut self, random: &mut Random) {
-        // A task takes 3 entries, and more while its commands are repeated. A busy disk is up to 16 writes behind.
+        // A task takes 3 entries, and more while its commands are repeated. A busy disk is up to 16
+        // writes behind.
         let commit_time = self.delays.round_trip() + 32 * self.delays.sync;
         let window_min = 1 + ((self.rate + 2.0) * 40.0 * commit_time as f64 / SECOND as f64) as u64;
         self.set("window", random.pick(&[4_096, 16, 1]).max(window_min));
@@ -193,7 +199,8 @@ impl System {
         self.set("snapshot_entries", random.pick(&[1_000, 100, 10, 2, 0]));
         self.set("trailing_entries", random.pick(&[0, 0, 5, 200]));
         self.set("catch_up_entries", random.pick(&[64, 2]).max(window_min));
-        // The ledger keeps 32 bytes of each recent task, so this is about the size of a snapshot when the faults end.
+        // The ledger keeps 32 bytes of each recent task, so this is about the size of a snapshot
+        // when the faults end.
         let snapshot_bytes =
             200 + (32.0 * self.rate * 25.0 * self.timeout as f64 / SECOND as f64) as u64;
         self.set(

@@ -5,7 +5,8 @@ use super::docs::{Item, list};
 use super::generics::Generics;
 use super::types::{Types, angle_brackets, has_placeholder};
 
-/// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and `owner` replaces `Self`.
+/// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and
+/// `owner` replaces `Self`.
 pub fn members(
     types: &Types,
     block: Item,
@@ -31,7 +32,8 @@ pub fn members(
         .collect()
 }
 
-/// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public path.
+/// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public
+/// path.
 pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Option<String> {
     let signature = &function.inner().1["sig"];
     let mut parameters = Vec::new();

@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use crate::{files::files, programs::target, step::run};
 
-/// Rustdoc's flags. Hidden items are included because hidden modules define items that are re-exported publicly.
+/// Rustdoc's flags. Hidden items are included because hidden modules define items that are
+/// re-exported publicly.
 const FLAGS: &str = "-Z unstable-options --output-format json --document-hidden-items";
 
 /// The rustdoc JSON of each crate, keyed by crate name.
@@ -64,7 +65,8 @@ impl Docs {
         Ok(Item { crate_json, value: &crate_json["index"][crate_json["root"].to_string()] })
     }
 
-    /// Returns the item that `id` refers to in the crate of `from`, or `None` for an item of another project.
+    /// Returns the item that `id` refers to in the crate of `from`, or `None` for an item of
+    /// another project.
     pub fn resolve<'a>(&'a self, from: Item<'a>, id: &Value) -> Option<Item<'a>> {
         from.child(id).filter(|item| item.value["crate_id"] == 0).or_else(|| {
             let wanted = &from.crate_json["paths"][id.to_string()];
@@ -130,7 +132,8 @@ impl<'a> Item<'a> {
         list(ids).iter().filter_map(move |id| self.child(id))
     }
 
-    /// Returns the crate, the modules and the name of the item that `id` refers to in this item's crate.
+    /// Returns the crate, the modules and the name of the item that `id` refers to in this item's
+    /// crate.
     pub fn definition_path(self, id: &Value) -> Vec<&'a str> {
         list(&self.crate_json["paths"][id.to_string()]["path"])
             .iter()
@@ -142,7 +145,8 @@ impl<'a> Item<'a> {
         self.has_attribute("doc(hidden)")
     }
 
-    /// Returns whether the item is public and not hidden. Variants and their fields have the visibility of their enum.
+    /// Returns whether the item is public and not hidden. Variants and their fields have the
+    /// visibility of their enum.
     pub fn is_public_api(self) -> bool {
         !self.is_hidden()
             && (self.value["visibility"] == "public" || self.value["visibility"] == "default")

@@ -1,4 +1,5 @@
-//! Repeats the generic parameters of an item, so that a use of the item stops compiling when a bound becomes stricter.
+//! Repeats the generic parameters of an item, so that a use of the item stops compiling when a
+//! bound becomes stricter.
 
 use super::docs::{Item, list};
 use super::types::{Types, angle_brackets, has_placeholder};
@@ -57,7 +58,8 @@ impl Generics {
         self
     }
 
-    /// Writes `before<parameters>after where predicates`. Returns `None` if a part has no stable public path.
+    /// Writes `before<parameters>after where predicates`. Returns `None` if a part has no stable
+    /// public path.
     pub fn header(&self, before: &str, after: &str) -> Option<String> {
         let mut parameters: Vec<_> = self
             .parameters

@@ -1,4 +1,5 @@
-//! Uses a trait from both sides: as a caller of all its methods, and as an implementor of only the required ones.
+//! Uses a trait from both sides: as a caller of all its methods, and as an implementor of only the
+//! required ones.
 
 use serde_json::Value;
 
@@ -25,10 +26,11 @@ pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
     uses
 }
 
-/// Writes an implementation that stops compiling when the trait gains a required item, a supertrait or a stricter bound.
+/// Writes an implementation that stops compiling when the trait gains a required item, a supertrait
+/// or a stricter bound.
 ///
-/// The implementing type is generic, so it can assume the released bounds without having to meet them. It holds raw
-/// pointers, so it is neither `Send` nor `Sync` by itself.
+/// The implementing type is generic, so it can assume the released bounds without having to meet
+/// them. It holds raw pointers, so it is neither `Send` nor `Sync` by itself.
 fn implementation(
     types: &Types,
     bound: &str,

@@ -1,4 +1,5 @@
-//! Writes rustdoc's types and bounds as Rust source. A type or trait that has no stable public path is written as `_`.
+//! Writes rustdoc's types and bounds as Rust source. A type or trait that has no stable public path
+//! is written as `_`.
 
 use std::collections::BTreeMap;
 
@@ -28,7 +29,8 @@ pub struct Types<'a> {
     pub names: &'a BTreeMap<*const Value, &'a str>,
 }
 
-/// Returns whether `source` has a `_` in place of a name, which Rust allows only in the body of a function.
+/// Returns whether `source` has a `_` in place of a name, which Rust allows only in the body of a
+/// function.
 pub fn has_placeholder(source: &str) -> bool {
     source.split(|c: char| !c.is_alphanumeric() && !"_'".contains(c)).any(|word| word == "_")
 }
@@ -138,7 +140,8 @@ impl Types<'_> {
         if let Some(item) = self.docs.resolve(from, id) {
             return self.names.get(&item.key()).map(|name| (*name).to_owned());
         }
-        // These crates define an item in a private module, and export it from the top-level module above that one.
+        // These crates define an item in a private module, and export it from the top-level module
+        // above that one.
         match from.definition_path(id)[..] {
             ["core" | "alloc" | "std", .., name] if PRELUDE.contains(&name) => {
                 Some(name.to_owned())

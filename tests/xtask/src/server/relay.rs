@@ -1,4 +1,6 @@
-//! A TCP relay in front of a server, whose connections can be cut. The HTTP library leaves a browser's connections open when its server ends, so a request on one would hang, whereas the offline tests need it to fail.
+//! A TCP relay in front of a server, whose connections can be cut. The HTTP library leaves a
+//! browser's connections open when its server ends, so a request on one would hang, whereas the
+//! offline tests need it to fail.
 
 use std::{
     io,

@@ -1,4 +1,5 @@
-//! Scans whole tables. Arbitrary input yields either rows or [`Damaged`], in time linear in its length.
+//! Scans whole tables. Arbitrary input yields either rows or [`Damaged`], in time linear in its
+//! length.
 
 use super::record::{self, Encoding, Value};
 use super::{
@@ -39,7 +40,8 @@ impl<'a> Reader<'a> {
     /// Creates a reader for `file` and its write-ahead `log`, which may be empty.
     ///
     /// # Errors
-    /// Returns an error if the header is not SQLite's, or the file is shorter than the header declares.
+    /// Returns an error if the header is not SQLite's, or the file is shorter than the header
+    /// declares.
     pub fn new(file: &'a [u8], log: &'a [u8]) -> Result<Self, Damaged> {
         let page_size = match u16_at(file, PAGE_SIZE_OFFSET)? {
             1 => 1 << 16,
@@ -83,7 +85,8 @@ impl<'a> Reader<'a> {
             && u16_at(first, HEADER + CELL_COUNT_OFFSET)? == 0)
     }
 
-    /// Visits the rows of a table in the order of its key. In a table `WITHOUT ROWID` the key's columns come first.
+    /// Visits the rows of a table in the order of its key. In a table `WITHOUT ROWID` the key's
+    /// columns come first.
     ///
     /// # Errors
     /// Returns an error if the table does not exist, its pages are damaged, or `visit` fails.
@@ -128,7 +131,8 @@ struct Walk<'a> {
     encoding: Encoding,
     /// The pages visited so far, used to detect cycles.
     seen: BTreeSet<u32>,
-    /// The remaining budget of record bytes, which stops overlapping cells from yielding more data than the file holds.
+    /// The remaining budget of record bytes, which stops overlapping cells from yielding more data
+    /// than the file holds.
     bytes_left: usize,
 }
 

@@ -50,7 +50,8 @@ pub enum Encoding {
     Utf16(fn([u8; 2]) -> u16),
 }
 
-/// Decodes `record` into its values. `texts` must be empty, and receives the strings converted from UTF-16.
+/// Decodes `record` into its values. `texts` must be empty, and receives the strings converted from
+/// UTF-16.
 pub fn decode<'a>(
     record: &'a [u8],
     encoding: Encoding,
@@ -147,7 +148,8 @@ pub fn read_length(bytes: &mut &[u8]) -> Result<usize, Damaged> {
     read_varint(bytes)?.try_into().map_err(|_| Damaged)
 }
 
-/// Appends `number` as a varint. In-memory lengths and counts are below 2^56, so the ninth byte is never needed.
+/// Appends `number` as a varint. In-memory lengths and counts are below 2^56, so the ninth byte is
+/// never needed.
 pub fn put_varint(bytes: &mut Vec<u8>, number: usize) {
     let groups = (usize::BITS - number.leading_zeros()).div_ceil(7);
     bytes.extend((1..groups).rev().map(|group| (number >> (7 * group)) as u8 | 0x80));

@@ -1,6 +1,8 @@
-//! The write-ahead log, the file whose name ends in `-wal`: pages that are newer than those of the database.
+//! The write-ahead log, the file whose name ends in `-wal`: pages that are newer than those of the
+//! database.
 //!
-//! A frame is valid if its salts match the header's, its running checksum is correct, and a commit follows it. The first invalid frame ends the log, as in SQLite's recovery.
+//! A frame is valid if its salts match the header's, its running checksum is correct, and a commit
+//! follows it. The first invalid frame ends the log, as in SQLite's recovery.
 
 use super::u32_at;
 use std::collections::BTreeMap;

@@ -1,4 +1,5 @@
-//! Writes a new database. Each b-tree is bulk-loaded from its sorted rows, leaves first, with pages filled as far as possible.
+//! Writes a new database. Each b-tree is bulk-loaded from its sorted rows, leaves first, with pages
+//! filled as far as possible.
 
 use super::record::{self, Value, put_varint};
 use super::{
@@ -34,7 +35,9 @@ impl Default for Writer {
 }
 
 impl Writer {
-    /// Adds a table whose rowids count from 1. A column that aliases the rowid must be [`Value::Null`]. `unique` lists the columns of every other `PRIMARY KEY` and `UNIQUE` constraint in `sql`, in order, because SQLite expects an index for each.
+    /// Adds a table whose rowids count from 1. A column that aliases the rowid must be
+    /// [`Value::Null`]. `unique` lists the columns of every other `PRIMARY KEY` and `UNIQUE`
+    /// constraint in `sql`, in order, because SQLite expects an index for each.
     pub fn table(&mut self, name: &str, sql: &str, unique: &[&[usize]], rows: &[Vec<Value>]) {
         let root =
             self.tree(Tree::Table, rows.iter().map(|row| record::encode(row)).collect(), false);
@@ -52,7 +55,8 @@ impl Writer {
         }
     }
 
-    /// Adds a `WITHOUT ROWID` table whose first `key` columns are its primary key. Among rows with equal keys, the last one wins.
+    /// Adds a `WITHOUT ROWID` table whose first `key` columns are its primary key. Among rows with
+    /// equal keys, the last one wins.
     pub fn table_without_rowid(
         &mut self,
         name: &str,
@@ -69,7 +73,8 @@ impl Writer {
         self.declare(["view", name, name], 0, Value::Text(sql));
     }
 
-    /// Sets `PRAGMA application_id` and `PRAGMA user_version` and returns the file, or `None` if it reaches 1 GiB.
+    /// Sets `PRAGMA application_id` and `PRAGMA user_version` and returns the file, or `None` if it
+    /// reaches 1 GiB.
     pub fn finish(mut self, (application, version): (i32, i32)) -> Option<Vec<u8>> {
         const SCHEMA_COOKIE_OFFSET: usize = 40;
         const SCHEMA_FORMAT_OFFSET: usize = 44;
@@ -80,7 +85,8 @@ impl Writer {
         let mut file = Some(self.file).filter(|file| file.len() < LENGTH_MAX)?;
         file[..PAGE_SIZE_OFFSET].copy_from_slice(MAGIC);
         let [high_byte, low_byte] = (PAGE as u16).to_be_bytes();
-        // A rollback journal, no reserved bytes, and the three fixed fractions of a page that a record may take.
+        // A rollback journal, no reserved bytes, and the three fixed fractions of a page that a
+        // record may take.
         file[PAGE_SIZE_OFFSET..CHANGES_OFFSET]
             .copy_from_slice(&[high_byte, low_byte, 1, 1, 0, 64, 32, 32]);
         for (offset, word) in [
@@ -149,7 +155,8 @@ impl Writer {
                 rest = &rest[count..];
                 put_varint(&mut divider, cells.len() - rest.len());
             } else {
-                // Leave a cell for the last page. At least four such cells fit on a page, so this one is not emptied.
+                // Leave a cell for the last page. At least four such cells fit on a page, so this
+                // one is not emptied.
                 count -= usize::from(count + 1 == rest.len());
                 let (child, between) = rest[count].split_at(if is_leaf { 0 } else { 4 });
                 self.fill(page, tree, &rest[..count], child.try_into().ok());

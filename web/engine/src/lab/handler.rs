@@ -1,4 +1,5 @@
-//! The request handler for one laboratory input, which caches its last verdict and probability curve. It needs no browser.
+//! The request handler for one laboratory input, which caches its last verdict and probability
+//! curve. It needs no browser.
 
 use super::search;
 use switchyard::import::ForeignFile;
@@ -13,9 +14,11 @@ use switchyard_lab::protocol::{
 
 /// The built-in example that the page opens by default.
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";
-/// The maximum size of an editable text in bytes, because a browser lays out a text field within a single frame.
+/// The maximum size of an editable text in bytes, because a browser lays out a text field within a
+/// single frame.
 const EDITED_MAX: usize = 100_000;
-/// The maximum length of a link. The URL is rewritten at every change of options, and must fit into a message.
+/// The maximum length of a link. The URL is rewritten at every change of options, and must fit into
+/// a message.
 const LINK_MAX: usize = 32_000;
 /// The maximum number of a history's keys that the page lists.
 const KEYS_MAX: usize = 200;
@@ -64,7 +67,8 @@ enum CheckResult {
 }
 
 impl Handler {
-    /// Opens `source`, which is a built-in's name, a link or a file's text. An empty string selects the default built-in.
+    /// Opens `source`, which is a built-in's name, a link or a file's text. An empty string selects
+    /// the default built-in.
     pub fn open(source: &str) -> Result<Self, String> {
         let first = builtins()
             .find(|builtin| builtin.name == DEFAULT_BUILTIN)

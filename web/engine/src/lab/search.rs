@@ -1,4 +1,5 @@
-//! Runs the core's searches and converts their progress and results for the page. The page cancels a search by terminating its worker.
+//! Runs the core's searches and converts their progress and results for the page. The page cancels
+//! a search by terminating its worker.
 
 use std::ops::Range;
 use switchyard::lab::{self, LabInput};

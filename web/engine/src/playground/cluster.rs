@@ -29,7 +29,8 @@ pub async fn reply(question: Question, attached: Vec<web_sys::File>) -> Result<S
         .map_err(|error| error.to_string())
 }
 
-/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which the core then reports as an error.
+/// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which the core then
+/// reports as an error.
 async fn contents(attached: Vec<web_sys::File>) -> Result<Vec<File>, Refusal> {
     let mut files = Vec::new();
     let mut size = 0;

@@ -58,7 +58,8 @@ impl Lab {
         }
     }
 
-    /// Renders a placeholder for an input without a picture: an experiment for which no search has found a run yet, or a scheduler run, which only the playground can show.
+    /// Renders a placeholder for an input without a picture: an experiment for which no search has
+    /// found a run yet, or a scheduler run, which only the playground can show.
     fn placeholder(&self, displayed: &Displayed) -> Html {
         let language = self.language;
         let about = &displayed.rendered.about;

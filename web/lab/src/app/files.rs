@@ -14,7 +14,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
 use yew::Context;
 
-/// The maximum file size in megabytes, which is the limit of the history parser in wasm. 100,000 list-append transactions take 28 MB.
+/// The maximum file size in megabytes, which is the limit of the history parser in wasm. 100,000
+/// list-append transactions take 28 MB.
 const FILE_MB_MAX: u32 = 64;
 /// Number of leading bytes used to decide whether a file is for the laboratory or the playground.
 const SNIFF_BYTES: i32 = 131_072;
@@ -53,7 +54,8 @@ impl Lab {
     }
 }
 
-/// Returns the first dropped file. Prevents the default action for file drags, which would navigate away.
+/// Returns the first dropped file. Prevents the default action for file drags, which would navigate
+/// away.
 pub(super) fn dropped_file(event: &Event) -> Option<File> {
     let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
     if data.types().includes(&"Files".into(), 0) {

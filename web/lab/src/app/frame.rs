@@ -98,7 +98,8 @@ impl Lab {
         }
     }
 
-    /// Renders the selector of built-in examples, the open and edit buttons, and the input's summary.
+    /// Renders the selector of built-in examples, the open and edit buttons, and the input's
+    /// summary.
     fn source_picker(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
         let render_option = |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.get(language) }</option> };
@@ -178,7 +179,9 @@ impl Lab {
         }
     }
 
-    /// Renders the panel that samples continuations of a randomised run. The first suggested condition is a violation, so the panel is hidden if that condition is selected and the run has no violation.
+    /// Renders the panel that samples continuations of a randomised run. The first suggested
+    /// condition is a violation, so the panel is hidden if that condition is selected and the run
+    /// has no violation.
     fn futures(
         &self,
         displayed: &Displayed,

@@ -28,7 +28,8 @@ impl Lab {
         )
     }
 
-    /// Updates the browser's URL. `adds_history_entry` is true for a new input, and false for another view of the same one.
+    /// Updates the browser's URL. `adds_history_entry` is true for a new input, and false for
+    /// another view of the same one.
     pub(super) fn write_address(&self, adds_history_entry: bool) {
         let address = self.address().unwrap_or_else(browser::page_url);
         let window = browser::window();

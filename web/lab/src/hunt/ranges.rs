@@ -1,12 +1,14 @@
 //! The assignment of seed ranges to threads.
 //!
-//! Ranges are handed out in order, and a counterexample is final once no lower seed is still being tried. So the result is the lowest
-//! seed with a counterexample, whatever the number and the speed of the threads.
+//! Ranges are handed out in order, and a counterexample is final once no lower seed is still being
+//! tried. So the result is the lowest seed with a counterexample, whatever the number and the speed
+//! of the threads.
 
 use crate::protocol::Counterexample;
 use std::ops::Range;
 
-/// The bounds of a range's length. Ranges start short, because a scheduler run takes long, and grow with the number of seeds already assigned.
+/// The bounds of a range's length. Ranges start short, because a scheduler run takes long, and grow
+/// with the number of seeds already assigned.
 const LENGTH: Range<u64> = 4..2048;
 
 /// The progress of one seed search.
@@ -28,7 +30,8 @@ impl SeedRanges {
         Self { next: 0, end, running: vec![None; threads], done: 0, best: None }
     }
 
-    /// Assigns the next range to the idle `thread`. Returns `None` if no remaining seed could improve the result.
+    /// Assigns the next range to the idle `thread`. Returns `None` if no remaining seed could
+    /// improve the result.
     pub fn assign(&mut self, thread: usize) -> Option<Range<u64>> {
         if self.best.is_some() || self.next == self.end {
             return None;

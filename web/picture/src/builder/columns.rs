@@ -1,6 +1,9 @@
-//! Lays out the builder's diagram. Each call depth gets a column of evenly spaced slots, and wires connect only neighbouring columns.
+//! Lays out the builder's diagram. Each call depth gets a column of evenly spaced slots, and wires
+//! connect only neighbouring columns.
 //!
-//! A call that skips a column gets a slot in that column, so no wire passes behind a tier's card. Positions are fractions of the diagram's height, so nothing has to be measured, and the phone layout only swaps the axes.
+//! A call that skips a column gets a slot in that column, so no wire passes behind a tier's card.
+//! Positions are fractions of the diagram's height, so nothing has to be measured, and the phone
+//! layout only swaps the axes.
 
 use super::system::System;
 
@@ -17,9 +20,11 @@ pub struct Wire {
     pub ends: [f64; 2],
     /// The wire's request rate relative to the highest rate, from 0 to 1.
     pub weight: f64,
-    /// The requests per second, if known, and the probability of the call. Set only on the last segment of a call.
+    /// The requests per second, if known, and the probability of the call. Set only on the last
+    /// segment of a call.
     pub label: Option<(Option<f64>, f64)>,
-    /// The index of the workload source that the clients call. Set only on the first segment from the clients.
+    /// The index of the workload source that the clients call. Set only on the first segment from
+    /// the clients.
     pub entry: Option<usize>,
 }
 

@@ -1,4 +1,5 @@
-//! Plots the result of a capacity search: the goal's latency statistic against the varied value, with confidence intervals.
+//! Plots the result of a capacity search: the goal's latency statistic against the varied value,
+//! with confidence intervals.
 
 use super::goal::Goal;
 use super::system::Variable;
@@ -9,7 +10,8 @@ use crate::text::{Lang, Text};
 use switchyard::race::Findings;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// The largest multiple of the goal for which the y axis is extended. A value beyond the axis is drawn as an arrow at the top.
+/// The largest multiple of the goal for which the y axis is extended. A value beyond the axis is
+/// drawn as an arrow at the top.
 const HEADROOM: f64 = 4.0;
 
 /// Draws the trials that the search has completed so far.

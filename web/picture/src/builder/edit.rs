@@ -8,7 +8,8 @@ use crate::library::OpenError;
 use switchyard::policy::{Policy, Value};
 use switchyard::scenario::{Call, Input, RunConfig, Scenario};
 
-/// A change to a scenario. A `usize` is the index of a workload source, unless the variant documents otherwise.
+/// A change to a scenario. A `usize` is the index of a workload source, unless the variant
+/// documents otherwise.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
     /// Sets the field at a path (first) to a YAML value (second).
@@ -28,17 +29,20 @@ pub enum Edit {
     Autoscale(usize, bool),
     /// Removes the fault at an index, adds a fault, or both.
     Fault(Option<usize>, Option<Fault>),
-    /// Sets the goal from a statistic and its upper bound as typed. An empty bound removes the goal.
+    /// Sets the goal from a statistic and its upper bound as typed. An empty bound removes the
+    /// goal.
     Goal(String, String),
 }
 
 impl Edit {
-    /// Creates an edit that sets `path` to the user's `text`. The text is always treated as a single scalar; empty text restores the default.
+    /// Creates an edit that sets `path` to the user's `text`. The text is always treated as a
+    /// single scalar; empty text restores the default.
     pub fn typed(path: &str, text: &str) -> Self {
         Self::Set(path.to_owned(), to_yaml_scalar(text))
     }
 
-    /// Applies the edit and returns the validated result. `system` must have been derived from `config`.
+    /// Applies the edit and returns the validated result. `system` must have been derived from
+    /// `config`.
     ///
     /// # Errors
     /// Returns an error if the result is not a valid scenario.
@@ -92,7 +96,8 @@ impl Edit {
             assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut config =
             RunConfig::new(config.scenario, config.additions.trimmed()).changed(&overrides)?;
-        // The goal's metric depends on whether there are clients, so move the goal when that changes.
+        // The goal's metric depends on whether there are clients, so move the goal when that
+        // changes.
         if let Some(goal) = system.goal.as_ref().filter(|_| !matches!(self, Self::Goal(..)))
             && config.scenario.has_clients() != system.scenario().has_clients()
         {
@@ -129,7 +134,8 @@ impl System {
     }
 }
 
-/// Sets the retry count of `source`. The source gets its own retry policy only if that differs from the scenario's.
+/// Sets the retry count of `source`. The source gets its own retry policy only if that differs from
+/// the scenario's.
 fn set_retries(scenario: &mut Scenario, source: usize, count: u32) {
     let default_policy = &scenario.policies.retry;
     let source_policy = &mut scenario.workload[source].retry;

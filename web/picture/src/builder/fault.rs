@@ -1,4 +1,5 @@
-//! Faults shown as bars on the timeline. A fault consists of a step of the scenario's script and the later step that ends it.
+//! Faults shown as bars on the timeline. A fault consists of a step of the scenario's script and
+//! the later step that ends it.
 
 use crate::numbers::{format_duration, format_percent};
 use crate::text::{Lang, Text};
@@ -93,7 +94,8 @@ impl Fault {
         }
     }
 
-    /// Returns the fault with its start and end shifted by the given microseconds, clamped to a run that ends at `end`. A fault that is stretched to `end` becomes permanent.
+    /// Returns the fault with its start and end shifted by the given microseconds, clamped to a run
+    /// that ends at `end`. A fault that is stretched to `end` becomes permanent.
     #[must_use]
     pub fn moved(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
         let min_length = (end.0 / 100).max(1);

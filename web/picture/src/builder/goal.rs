@@ -1,4 +1,5 @@
-//! The latency goal: the entry of a scenario's `expect` that puts an upper bound on a latency statistic.
+//! The latency goal: the entry of a scenario's `expect` that puts an upper bound on a latency
+//! statistic.
 
 use crate::numbers::{format_rate, format_seconds};
 use crate::text::{Lang, Text};
@@ -13,7 +14,8 @@ pub const STATISTICS: [(&str, &str); 6] = [
     ("p99", "p99"),
     ("p999", "p99.9"),
 ];
-/// The metric key prefixes for scenarios with and without clients. With clients, a failed request counts as too slow; without them, only finished tasks count.
+/// The metric key prefixes for scenarios with and without clients. With clients, a failed request
+/// counts as too slow; without them, only finished tasks count.
 const LATENCY_PREFIXES: [&str; 2] = ["requests.latency.", "all.turnaround."];
 
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +39,8 @@ impl Goal {
         format!("{}{statistic}", LATENCY_PREFIXES[usize::from(!scenario.has_clients())])
     }
 
-    /// Returns the bounded statistic, such as `p99`, or an empty string if the metric is not a latency.
+    /// Returns the bounded statistic, such as `p99`, or an empty string if the metric is not a
+    /// latency.
     pub fn statistic(&self) -> &str {
         LATENCY_PREFIXES
             .iter()

@@ -22,7 +22,8 @@ pub struct TierLoad {
     pub utilisations: Vec<f64>,
     /// The utilisation of each worker, or `None` if its tier is served by containers.
     pub workers: Vec<Option<f64>>,
-    /// The index of the busiest tier. Among saturated tiers the deepest is chosen, because the others hold their workers while waiting for it.
+    /// The index of the busiest tier. Among saturated tiers the deepest is chosen, because the
+    /// others hold their workers while waiting for it.
     pub busiest: Option<usize>,
 }
 
@@ -79,7 +80,8 @@ impl TierLoad {
             };
             let used = sum(|worker| worker.utilisation);
             match system.served_source(tier) {
-                // A node counts the CPU requests of its containers as used, so the actual work comes from the metrics of the task class.
+                // A node counts the CPU requests of its containers as used, so the actual work
+                // comes from the metrics of the task class.
                 Some(source) => {
                     (busy_cpus(system, source, view) / used.max(f64::MIN_POSITIVE)).min(1.0)
                 }
@@ -162,7 +164,9 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
     lang.fill(text, &[&tier.name, &format_percent(utilisation)])
 }
 
-/// Explains the load of tier `index` with the utilisation law, as a title and three lines. Returns `None` if the load is not a simple product, such as with several classes, speeds other than 1, or an arrival rate that depends on the responses.
+/// Explains the load of tier `index` with the utilisation law, as a title and three lines. Returns
+/// `None` if the load is not a simple product, such as with several classes, speeds other than 1,
+/// or an arrival rate that depends on the responses.
 pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String, [String; 3])> {
     let scenario = system.scenario();
     let tier = &system.tiers[index];
@@ -180,7 +184,8 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     })?;
     let service_seconds =
         |source: usize| Some(scenario.workload[source].service.as_ref()?.mean_micros()? / 1e6);
-    // Compute the duration of each call without queueing, callees first. Parallel calls take at least as long as the longest one.
+    // Compute the duration of each call without queueing, callees first. Parallel calls take at
+    // least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
         stage.iter().copied().max_by(|a, b| (a.1 * times[a.0]).total_cmp(&(b.1 * times[b.0])))

@@ -1,4 +1,5 @@
-//! Forms for editing distributions: a choice of shapes with the same mean, and an input field for each parameter in the scenario.
+//! Forms for editing distributions: a choice of shapes with the same mean, and an input field for
+//! each parameter in the scenario.
 
 use super::edit::Edit;
 use super::system::{System, format_value};
@@ -6,7 +7,8 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard::clock::Duration;
 
-/// A distribution's key, display name and YAML template. In the template, `{k}` means k times the mean time, and `[k]` means k times the rate.
+/// A distribution's key, display name and YAML template. In the template, `{k}` means k times the
+/// mean time, and `[k]` means k times the rate.
 type Choice = (&'static str, Text, &'static str);
 
 const SERVICE: &[Choice] = &[
@@ -71,7 +73,8 @@ impl<'a> Shape<'a> {
         choice.map_or(self.key(), |(_, name, _)| lang.translate(*name))
     }
 
-    /// Returns the key and name of each distribution, and the edit that selects it. The current distribution is included and has no edit.
+    /// Returns the key and name of each distribution, and the edit that selects it. The current
+    /// distribution is included and has no edit.
     pub fn choices(&self, lang: Lang) -> Vec<(&'a str, &'a str, Option<Edit>)> {
         let edit = |key: &str, template: &str| {
             let body = self.expand_template(template);

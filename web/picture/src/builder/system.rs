@@ -1,4 +1,5 @@
-//! A view of a scenario as tiers. Settings for which the builder has no UI control are preserved and listed.
+//! A view of a scenario as tiers. Settings for which the builder has no UI control are preserved
+//! and listed.
 
 use super::fault::Fault;
 use super::goal::Goal;
@@ -6,10 +7,12 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec, Source};
 
-/// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select them by name.
+/// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select
+/// them by name.
 pub(super) const TIER_LABEL: &str = "tier/";
 
-/// The maximum number of node groups, and of workload sources, that get UI controls in one tier. An imported cluster has a group for each node.
+/// The maximum number of node groups, and of workload sources, that get UI controls in one tier. An
+/// imported cluster has a group for each node.
 pub const CONTROLS_MAX: usize = 12;
 
 /// The top-level scenario keys that have UI controls or do not affect the run.
@@ -23,7 +26,8 @@ const CONTROLLED_GROUP_KEYS: &str = "name count cpu speed labels";
 const CONTROLLED_SOURCE_KEYS: &str =
     "class nodes arrivals service calls holds_worker timeout retry";
 
-/// A set of workload sources that run on the same nodes. A source that makes or receives calls forms its own tier.
+/// A set of workload sources that run on the same nodes. A source that makes or receives calls
+/// forms its own tier.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Tier {
     pub name: String,
@@ -35,7 +39,8 @@ pub struct Tier {
     pub workers: Vec<usize>,
     /// Whether the tier also runs on workers that are added later.
     pub uses_all_workers: bool,
-    /// The name of the first replica, in the form that stays valid when the number of replicas changes.
+    /// The name of the first replica, in the form that stays valid when the number of replicas
+    /// changes.
     pub first_replica: Option<String>,
     /// The length of the longest chain of calls that leads to this tier.
     pub depth: usize,
@@ -73,7 +78,8 @@ pub struct System {
     document: Value,
 }
 
-/// Compares by address: clones of one `Rc` are equal, and a deep comparison of others would only cost time.
+/// Compares by address: clones of one `Rc` are equal, and a deep comparison of others would only
+/// cost time.
 impl PartialEq for System {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -127,7 +133,8 @@ impl System {
         self.document.pointer(&format!("/{}", path.replace('.', "/")))
     }
 
-    /// Returns the value at `path` formatted for an input field, or an empty string if there is none.
+    /// Returns the value at `path` formatted for an input field, or an empty string if there is
+    /// none.
     pub fn text(&self, path: &str) -> String {
         self.value(path).map(format_value).unwrap_or_default()
     }

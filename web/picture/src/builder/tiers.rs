@@ -1,4 +1,5 @@
-//! Structural edits of a system: adding, removing and renaming tiers, and setting their calls and autoscalers.
+//! Structural edits of a system: adding, removing and renaming tiers, and setting their calls and
+//! autoscalers.
 
 use super::fault::Fault;
 use super::system::{System, TIER_LABEL, Tier, is_builder_service};
@@ -63,7 +64,8 @@ fn tidy_labels(scenario: &mut Scenario) {
     });
 }
 
-/// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last workload source.
+/// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last
+/// workload source.
 pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_front: bool) {
     let scenario = &mut config.scenario;
     for tier in system.tiers.iter().filter(|tier| tier.uses_all_workers) {
@@ -72,7 +74,8 @@ pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_
             .iter()
             .for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
-    // Use letters, because a name that ends with a digit could clash with a replica of another tier.
+    // Use letters, because a name that ends with a digit could clash with a replica of another
+    // tier.
     let mut names = (0..).map(|n| {
         format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
     });
@@ -112,7 +115,8 @@ fn swap_clients(a: &mut Source, b: &mut Source) {
     swap(&mut a.think, &mut b.think);
 }
 
-/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its calls, and its first callee inherits its clients.
+/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its
+/// calls, and its first callee inherits its clients.
 pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];
@@ -200,7 +204,8 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     source_selectors.chain(step_selectors).for_each(|name| name.replace_range(..old.len(), new));
 }
 
-/// Turns autoscaling of `tier` on or off. An autoscaled tier is served by containers, one per node, and the autoscaler starts as many as the load needs.
+/// Turns autoscaling of `tier` on or off. An autoscaled tier is served by containers, one per node,
+/// and the autoscaler starts as many as the load needs.
 pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
     let scenario = &mut config.scenario;
     let mut autoscale: Autoscale = scenario.autoscale.as_deref().cloned().unwrap_or_default();

@@ -12,7 +12,8 @@ pub fn bar_area(scale: Scale, lane: Area, (from, to): (Time, Time)) -> Area {
     Area { x, width: scale.x(to) - x, ..lane }
 }
 
-/// A renderer for bars. Bars too thin for a label are merged into one path per style, so that thousands of them need few SVG elements.
+/// A renderer for bars. Bars too thin for a label are merged into one path per style, so that
+/// thousands of them need few SVG elements.
 #[derive(Default)]
 pub struct Bars(Vec<(Style, String)>);
 
@@ -36,7 +37,8 @@ impl Bars {
     }
 }
 
-/// Draws the first of `texts` that fits on the bar, in the largest font that the bar's height allows.
+/// Draws the first of `texts` that fits on the bar, in the largest font that the bar's height
+/// allows.
 pub fn caption_bar(svg: &mut SvgBuilder, area: Area, colour: Colour, texts: &[&str]) {
     centred_label(
         svg,

@@ -1,6 +1,9 @@
-//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span. Time that is already simulated but lies after the playhead is dimmed.
+//! The Gantt chart of a run: a row of lanes for each node, and a bar for each span. Time that is
+//! already simulated but lies after the playhead is dimmed.
 //!
-//! A node that runs several tasks at once has a lane for each, followed by lanes for tasks that do I/O. Spans beyond the lane limit are drawn in the last lane. A long run shows a window that advances in steps.
+//! A node that runs several tasks at once has a lane for each, followed by lanes for tasks that do
+//! I/O. Spans beyond the lane limit are drawn in the last lane. A long run shows a window that
+//! advances in steps.
 
 use super::Scale;
 use super::bars::{Bars, bar_area, caption_bar};
@@ -11,11 +14,13 @@ use switchyard::ids::NodeId;
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
 
-/// The number of bars above which the window is shortened, because the bars would be too narrow to read and point at.
+/// The number of bars above which the window is shortened, because the bars would be too narrow to
+/// read and point at.
 pub const BARS_MAX: usize = 400;
 /// The maximum number of rows. If there are more workers, only those with bars get a row.
 const ROWS_MAX: usize = 120;
-/// The maximum number of lanes per row, applied separately to running tasks and to tasks that do I/O.
+/// The maximum number of lanes per row, applied separately to running tasks and to tasks that do
+/// I/O.
 const LANES_MAX: u32 = 16;
 
 /// The time interval that the chart shows.
@@ -28,7 +33,8 @@ pub struct Window {
 }
 
 impl Window {
-    /// Returns the whole timeline, or, if it has too many `bars`, a window around `now` that holds a readable number of them.
+    /// Returns the whole timeline, or, if it has too many `bars`, a window around `now` that holds
+    /// a readable number of them.
     pub fn around(now: Time, timeline_end: Time, bars: usize) -> Self {
         if bars <= BARS_MAX {
             return Self { from: Time::ZERO, to: timeline_end };
@@ -58,7 +64,8 @@ pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a S
     (window, spans.iter().filter(|span| window.shows(span)).collect())
 }
 
-/// A node's row. `top` is the index of its first lane, counted over all rows, and `lanes` is its number of lanes. The I/O lanes come last.
+/// A node's row. `top` is the index of its first lane, counted over all rows, and `lanes` is its
+/// number of lanes. The I/O lanes come last.
 #[derive(Clone)]
 pub struct Row {
     pub node: NodeId,
@@ -140,7 +147,8 @@ impl Gantt<'_> {
         Area { y: area.y + f64::from(row.top) * lane, height: f64::from(row.lanes) * lane, ..area }
     }
 
-    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is empty.
+    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is
+    /// empty.
     pub fn area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
         let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
         let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
@@ -153,7 +161,8 @@ impl Gantt<'_> {
         (area.width > 0.0).then_some(area)
     }
 
-    /// Draws the bars, the grid, the time axis, the outages and the playhead. Returns whether an outage was drawn.
+    /// Draws the bars, the grid, the time axis, the outages and the playhead. Returns whether an
+    /// outage was drawn.
     pub fn draw(&self, svg: &mut SvgBuilder, frame: &Frame, spans: &[&Span]) -> bool {
         let scale = self.scale;
         let line = Style::line(Colour::Line, 1.0);

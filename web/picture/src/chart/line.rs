@@ -14,7 +14,8 @@ pub struct LineChart<'a, X = Time> {
     pub x_ticks: &'a [(X, String)],
     /// The label below the horizontal axis.
     pub x_name: &'a str,
-    /// The ticks of the vertical axis in ascending order. The first and the last are the ends of the axis.
+    /// The ticks of the vertical axis in ascending order. The first and the last are the ends of
+    /// the axis.
     pub y_ticks: Vec<(f64, String)>,
 }
 
@@ -166,7 +167,8 @@ impl<'a, X: Coordinate> Series<'a, X> {
         data
     }
 
-    /// Draws a point marker. The shapes cycle through disc, square and ring, so that series can be distinguished without colour.
+    /// Draws a point marker. The shapes cycle through disc, square and ring, so that series can be
+    /// distinguished without colour.
     fn draw_marker(&self, svg: &mut SvgBuilder, (x, y): (f64, f64)) {
         let Some((shape, colour)) = self.marker else { return };
         match shape % 3 {

@@ -124,7 +124,8 @@ fn max(series: &[Series]) -> f64 {
     series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(0.0, f64::max)
 }
 
-/// Returns the mean of each group of `count` adjacent values. An incomplete last group is dropped, unless it is the only group.
+/// Returns the mean of each group of `count` adjacent values. An incomplete last group is dropped,
+/// unless it is the only group.
 pub(crate) fn downsample(values: &[f64], count: usize) -> Vec<f64> {
     let mean = |group: &[f64]| {
         let present = || group.iter().filter(|value| !value.is_nan());

@@ -68,7 +68,8 @@ impl<X: Coordinate> Scale<X> {
         X::ticks(self.span, (self.area.width / 80.0).max(2.0) as u64)
     }
 
-    /// Draws ticks in the 20 pixels below the area. A label that would touch the one before is left out.
+    /// Draws ticks in the 20 pixels below the area. A label that would touch the one before is left
+    /// out.
     pub fn draw_axis(self, svg: &mut SvgBuilder, ticks: &[(X, String)]) {
         let area = self.area;
         let mut free_from = f64::MIN;

@@ -1,6 +1,12 @@
 //! The `postMessage` protocol between a figure and its host page.
 //!
-//! Commands arrive as `{switchyard: 1, id, do, with}`. They are `play`, `pause`, `reset`, `state`, `seek` with a time such as `12.5s`, `act` with an input such as `crash: w1`, `vary` with the text of a link, and `theme` with `light` or `dark`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with `error`. Unprompted, a figure sends `ready`, `height`, `event` with lines of NDJSON, `solved` with a completion code, `key` when it is on a slide, and `error`. Any site may host a figure and may do what its visitors can; nothing here is secret.
+//! Commands arrive as `{switchyard: 1, id, do, with}`. They are `play`, `pause`, `reset`, `state`,
+//! `seek` with a time such as `12.5s`, `act` with an input such as `crash: w1`, `vary` with the
+//! text of a link, and `theme` with `light` or `dark`. Each is answered with
+//! `{switchyard: 1, id, ok}` and the state as JSON, or with `error`. Unprompted, a figure sends
+//! `ready`, `height`, `event` with lines of NDJSON, `solved` with a completion code, `key` when it
+//! is on a slide, and `error`. Any site may host a figure and may do what its visitors can; nothing
+//! here is secret.
 
 use crate::theme::Theme;
 use switchyard::clock::{Duration, Time};
@@ -77,7 +83,8 @@ pub fn state_json(session: &Session, playing: bool) -> String {
     .to_string()
 }
 
-/// Returns the events from `from` up to the playhead as NDJSON, and the sequence number of the next event. Only the newest `EVENTS_MAX` events are included.
+/// Returns the events from `from` up to the playhead as NDJSON, and the sequence number of the next
+/// event. Only the newest `EVENTS_MAX` events are included.
 pub fn event_lines(session: &Session, from: Seq) -> (String, Seq) {
     let next = session.world().next_seq();
     let first = Seq(from.0.max(next.0.saturating_sub(EVENTS_MAX)));

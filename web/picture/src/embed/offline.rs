@@ -1,6 +1,10 @@
 //! Exports a figure as a single HTML file that works anywhere without a network.
 //!
-//! The build produces `embed/offline.tpl`: the figure's page with its styles, scripts and program inlined, and placeholders for the run. This module fills the placeholders, for both the web page and the command line. The file's content security policy allows only the build's scripts, by hash, and forbids fetching anything. Without JavaScript the reader sees a static picture and its transcript; otherwise the live figure replaces them.
+//! The build produces `embed/offline.tpl`: the figure's page with its styles, scripts and program
+//! inlined, and placeholders for the run. This module fills the placeholders, for both the web page
+//! and the command line. The file's content security policy allows only the build's scripts, by
+//! hash, and forbids fetching anything. Without JavaScript the reader sees a static picture and its
+//! transcript; otherwise the live figure replaces them.
 
 use super::EmbedOptions;
 use super::snippet::{attribute_value, data_url};
@@ -9,7 +13,8 @@ use crate::text::Lang;
 /// The path of the template, relative to the site's root.
 pub const TEMPLATE: &str = "embed/offline.tpl";
 
-/// The start of the template line that holds the script interpreter. The line is omitted if the figure has no script.
+/// The start of the template line that holds the script interpreter. The line is omitted if the
+/// figure has no script.
 const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
 
 /// The values for the template's placeholders.
@@ -30,11 +35,13 @@ impl OfflinePage<'_> {
     /// Fills the placeholders of `template` and returns the HTML.
     ///
     /// # Errors
-    /// Returns an error if a placeholder is missing, which means that the template is from another version.
+    /// Returns an error if a placeholder is missing, which means that the template is from another
+    /// version.
     pub fn fill(&self, template: &str) -> Result<String, String> {
         let query = self.options.query();
         let picture = data_url(self.svg);
-        // The placeholders are in template order, so inserted text is never searched for placeholders.
+        // The placeholders are in template order, so inserted text is never searched for
+        // placeholders.
         let placeholders = [
             ("{{LANG}}", self.lang.tag().to_owned()),
             ("{{QUERY}}", attribute_value(&query)),
@@ -63,7 +70,8 @@ impl OfflinePage<'_> {
     }
 }
 
-/// Returns the contents of the SVG's `<desc>` element. The text stays escaped, which is valid in HTML as well.
+/// Returns the contents of the SVG's `<desc>` element. The text stays escaped, which is valid in
+/// HTML as well.
 fn transcript(svg: &str) -> &str {
     let description = svg.split_once("<desc>").and_then(|(_, rest)| rest.split_once("</desc>"));
     description.map_or("", |(description, _)| description)

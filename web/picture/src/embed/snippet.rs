@@ -1,9 +1,19 @@
 //! The HTML snippet that embeds a figure in another page.
 //!
-//! The snippet is one block of HTML without empty lines, and uses only what editors and Markdown converters preserve. Attributes are quoted and empty elements are closed, because MDX reads them as JSX (where `style` could not be a string either). The options are in the `data-` attributes of a `<div>`. The snippet degrades in steps that need only standard HTML:
-//! 1. If our script runs, the reader gets a live figure. It shows the static picture until the reader starts it, and also, with the reason, if the figure cannot run. The script is a classic one, because a module would need a CORS header that not every host sends.
-//! 2. If the script is blocked, removed or never loads, the reader gets the picture with an explanatory `<details>` element below it. That element holds a lazy iframe, which is not fetched while it is closed, or if the script runs and hides it. (`noscript` would not help: it is inert when scripts are merely blocked, and a browser that runs no scripts in a page runs none in its frames.)
-//! 3. If iframes are blocked as well, the reader gets the picture, linked to the run in the playground.
+//! The snippet is one block of HTML without empty lines, and uses only what editors and Markdown
+//! converters preserve. Attributes are quoted and empty elements are closed, because MDX reads them
+//! as JSX (where `style` could not be a string either). The options are in the `data-` attributes
+//! of a `<div>`. The snippet degrades in steps that need only standard HTML:
+//! 1. If our script runs, the reader gets a live figure. It shows the static picture until the
+//!    reader starts it, and also, with the reason, if the figure cannot run. The script is a
+//!    classic one, because a module would need a CORS header that not every host sends.
+//! 2. If the script is blocked, removed or never loads, the reader gets the picture with an
+//!    explanatory `<details>` element below it. That element holds a lazy iframe, which is not
+//!    fetched while it is closed, or if the script runs and hides it. (`noscript` would not help:
+//!    it is inert when scripts are merely blocked, and a browser that runs no scripts in a page
+//!    runs none in its frames.)
+//! 3. If iframes are blocked as well, the reader gets the picture, linked to the run in the
+//!    playground.
 //!
 //! All text from outside this module is escaped with [`attribute_value`].
 
@@ -71,7 +81,8 @@ impl Snippet<'_> {
         }
     }
 
-    /// Returns the iframe's URL. The options are in the fragment, so no server sees or truncates them.
+    /// Returns the iframe's URL. The options are in the fragment, so no server sees or truncates
+    /// them.
     pub fn address(&self) -> String {
         format!("{}embed/#{}", self.site, self.options.query())
     }
@@ -145,7 +156,8 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
     tag + ">"
 }
 
-/// Escapes `text` for use in a quoted attribute. Line breaks become character references, because the editors of other sites reflow pasted text.
+/// Escapes `text` for use in a quoted attribute. Line breaks become character references, because
+/// the editors of other sites reflow pasted text.
 pub fn attribute_value(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for ch in text.chars() {

@@ -1,4 +1,5 @@
-//! The data shown on a worker's card: its health, its running and waiting tasks, and its containers.
+//! The data shown on a worker's card: its health, its running and waiting tasks, and its
+//! containers.
 
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
@@ -34,7 +35,8 @@ pub struct Chip {
     pub name: String,
     /// The index that selects the colour and shape of the task's class.
     pub class: u16,
-    /// The level of the task's waiting time relative to its work: 0, 1 (at least twice) or 2 (at least six times); or [`Self::ABANDONED`].
+    /// The level of the task's waiting time relative to its work: 0, 1 (at least twice) or 2 (at
+    /// least six times); or [`Self::ABANDONED`].
     pub age: u8,
 }
 
@@ -109,7 +111,8 @@ pub struct WorkerModel {
     pub shows_names: bool,
     /// The percentage of time that the worker was busy, in steps of five.
     pub busy_percent: u8,
-    /// The percentages of CPU and memory in use. An element is `None` if the worker lacks that resource.
+    /// The percentages of CPU and memory in use. An element is `None` if the worker lacks that
+    /// resource.
     pub used_percent: [Option<u8>; 2],
     /// A text that lists the control nodes which the worker cannot reach.
     pub unreachable_label: Option<String>,

@@ -1,6 +1,9 @@
 //! The geometry of message paths: tracks between the edges of shapes.
 //!
-//! The functions are pure: they map rectangles to points. A track is a polyline. A message's position is a fraction of the track's length, so positions are never accumulated. Workers are arranged in rows, and the track to a worker runs along the gap above its row, so that messages do not cross other workers' cards.
+//! The functions are pure: they map rectangles to points. A track is a polyline. A message's
+//! position is a fraction of the track's length, so positions are never accumulated. Workers are
+//! arranged in rows, and the track to a worker runs along the gap above its row, so that messages
+//! do not cross other workers' cards.
 
 /// A point in the cluster diagram, in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -101,7 +104,8 @@ impl Track {
     }
 }
 
-/// Returns a straight track from the border of the rectangle `from` to the border of the circle inscribed in `to`.
+/// Returns a straight track from the border of the rectangle `from` to the border of the circle
+/// inscribed in `to`.
 pub fn straight(from: Rect, to: Rect) -> Track {
     let start = from.border_point(to.middle());
     let end = to.disc_border(from.middle());
@@ -121,7 +125,9 @@ pub fn chord(from: Rect, to: Rect) -> Track {
     Track::new([start, end].map(|point| Point { x: point.x + x, y: point.y + y }).to_vec())
 }
 
-/// Returns the track from a client to the gateway. If the clients form a column above the gateway, the track runs beside them, so that messages do not cover their names. Otherwise it goes straight from border to border.
+/// Returns the track from a client to the gateway. If the clients form a column above the gateway,
+/// the track runs beside them, so that messages do not cover their names. Otherwise it goes
+/// straight from border to border.
 pub fn client_track(client: Rect, gateway: Rect, clients_in_column: bool) -> Track {
     let bypass_x = client.x - 8.0;
     let above = client.y + client.height <= gateway.y;
@@ -139,7 +145,9 @@ pub fn client_track(client: Rect, gateway: Rect, clients_in_column: bool) -> Tra
 /// The distance from a card's left corner to the end of its track.
 const INSET: f64 = 16.0;
 
-/// Returns the track from the control node's disc to a worker's card in `grid`: out to the grid's edge, along the gap above the card's row, and down to the card's border. `gap` is the space between rows.
+/// Returns the track from the control node's disc to a worker's card in `grid`: out to the grid's
+/// edge, along the gap above the card's row, and down to the card's border. `gap` is the space
+/// between rows.
 pub fn worker_track(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
     let gap_y = card.y - gap / 2.0;
     let end = Point { x: card.x + INSET, y: card.y };
@@ -149,7 +157,8 @@ pub fn worker_track(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
         let junction = Point { x: grid.x - 2.0 * gap, y: gap_y };
         return Track::new(vec![control.disc_border(junction), junction, turn, end]);
     }
-    // The grid is below the control node: go down to the gap above the first row, then along the side of the grid to later rows.
+    // The grid is below the control node: go down to the gap above the first row, then along the
+    // side of the grid to later rows.
     let grid_entry = Point { x: control.middle().x, y: grid.y - gap / 2.0 };
     let mut points = vec![control.disc_border(grid_entry), grid_entry];
     if gap_y > grid_entry.y + 1.0 {

@@ -1,6 +1,9 @@
-//! Layered layout of a dependency graph: each box is placed in its layer, as near as possible to its dependencies. An edge that crosses a layer gets its own lane there, so that it runs beside boxes and never behind them.
+//! Layered layout of a dependency graph: each box is placed in its layer, as near as possible to
+//! its dependencies. An edge that crosses a layer gets its own lane there, so that it runs beside
+//! boxes and never behind them.
 //!
-//! Layers are arranged left to right or top to bottom. Coordinates are computed as (along, across), where "along" leads from one layer to the next, and are converted to (x, y) on output.
+//! Layers are arranged left to right or top to bottom. Coordinates are computed as (along, across),
+//! where "along" leads from one layer to the next, and are converted to (x, y) on output.
 
 use std::collections::BTreeMap;
 use switchyard::order::Sort as _;
@@ -59,7 +62,8 @@ pub struct Line {
     pub label: (u32, u32),
 }
 
-/// An entry of a layer: the box of an item, or the lane of an edge (from, to) that crosses the layer.
+/// An entry of a layer: the box of an item, or the lane of an edge (from, to) that crosses the
+/// layer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Slot {
     Box(usize),
@@ -267,7 +271,8 @@ fn lines(
     let mut lines = Vec::new();
     for (to, item) in items.iter().enumerate() {
         let target = corners[to];
-        // Order incoming edges by where they come from, so that they do not cross just before the box.
+        // Order incoming edges by where they come from, so that they do not cross just before the
+        // box.
         let incoming_offset = |from: &usize| {
             let lane = lanes.get(&(*from, to)).and_then(|lane| lane.last());
             lane.copied().unwrap_or(corners[*from]).1
@@ -336,7 +341,8 @@ mod tests {
     const SIZES: Sizes =
         Sizes { cell: (164, 58), layer_gap: 112, gap: 14, lane: 24, rows: 3, is_vertical: false };
 
-    /// Parses items from text such as `1:1,2 0 0`. Each word is a layer, optionally followed by dependencies.
+    /// Parses items from text such as `1:1,2 0 0`. Each word is a layer, optionally followed by
+    /// dependencies.
     fn items(text: &str) -> Vec<Item> {
         let item = |text: &str| {
             let (layer, dependencies) = text.split_once(':').unwrap_or((text, ""));

@@ -7,7 +7,8 @@ use switchyard::view::ControlView;
 /// The content of one index of a replica's log.
 #[derive(Debug, PartialEq, Eq)]
 pub enum LogCell {
-    /// A log entry. `text` is its one-letter value, or else its term. The entry is uncommitted until the replica knows that it is decided.
+    /// A log entry. `text` is its one-letter value, or else its term. The entry is uncommitted
+    /// until the replica knows that it is decided.
     Entry {
         term: u64,
         text: String,

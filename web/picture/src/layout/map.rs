@@ -1,4 +1,5 @@
-//! The layout of the worker heat map: the position and load level of each tile. All functions are pure.
+//! The layout of the worker heat map: the position and load level of each tile. All functions are
+//! pure.
 
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};
@@ -25,7 +26,8 @@ pub struct MapLayout {
 }
 
 impl MapLayout {
-    /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and regions are stacked vertically.
+    /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and
+    /// regions are stacked vertically.
     pub fn new<'a>(
         workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>,
         width: f64,
@@ -85,7 +87,8 @@ impl MapLayout {
         self.tiles.iter().find(|tile| tile.id == id)
     }
 
-    /// Returns the worker nearest to the position `columns` and `rows` away from `current`, or the first worker if there is no current one.
+    /// Returns the worker nearest to the position `columns` and `rows` away from `current`, or the
+    /// first worker if there is no current one.
     pub fn neighbour(&self, current: Option<NodeId>, columns: i64, rows: i64) -> Option<NodeId> {
         let Some(current) = current.and_then(|id| self.tile(id)) else {
             return self.tiles.first().map(|tile| tile.id);

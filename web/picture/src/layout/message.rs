@@ -1,4 +1,5 @@
-//! The symbol drawn for a message. The shape shows the kind of message, and the colour shows its term or task class.
+//! The symbol drawn for a message. The shape shows the kind of message, and the colour shows its
+//! term or task class.
 
 use crate::wording::vocabulary::ordinal;
 use switchyard::consensus::Purpose;
@@ -54,7 +55,8 @@ pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
     }
 }
 
-/// Returns the source of a message's colour: the sender's term between control nodes, and otherwise the task's class, if any.
+/// Returns the source of a message's colour: the sender's term between control nodes, and otherwise
+/// the task's class, if any.
 pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
     let term = match (message.from, message.to) {
         (Site::Control(from), Site::Control(_)) => {

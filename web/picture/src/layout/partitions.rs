@@ -1,6 +1,8 @@
-//! The geometry of network partitions: dividing lines between groups of control nodes, arrows for one-way links, and the control nodes that each other site cannot reach.
+//! The geometry of network partitions: dividing lines between groups of control nodes, arrows for
+//! one-way links, and the control nodes that each other site cannot reach.
 //!
-//! The functions are pure. Control nodes are drawn as a ring, and coordinates are in percent of the ring's bounding box.
+//! The functions are pure. Control nodes are drawn as a ring, and coordinates are in percent of the
+//! ring's bounding box.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;
@@ -16,7 +18,8 @@ const INNER_RADIUS: f64 = 20.0;
 /// A line segment, as `[x1, y1, x2, y2]`.
 pub type Line = [f64; 4];
 
-/// Returns, for each control node, the lowest index in its connected component. Two nodes are connected unless both directions between them are cut.
+/// Returns, for each control node, the lowest index in its connected component. Two nodes are
+/// connected unless both directions between them are cut.
 pub fn groups(view: &View) -> Vec<usize> {
     let nodes = &view.control;
     let is_cut = |from: usize, to: usize| {
@@ -40,7 +43,8 @@ pub fn groups(view: &View) -> Vec<usize> {
     groups
 }
 
-/// Returns the lines that separate ring neighbours of different groups: one line across the ring if there are two boundaries, and otherwise a ray from each boundary towards the centre.
+/// Returns the lines that separate ring neighbours of different groups: one line across the ring if
+/// there are two boundaries, and otherwise a ray from each boundary towards the centre.
 pub fn partition_lines(groups: &[usize]) -> Vec<Line> {
     let count = groups.len();
     let point_at = |index: usize, radius: f64| {
@@ -72,7 +76,8 @@ pub fn clip_centre([x1, y1, x2, y2]: Line) -> Vec<Line> {
     let (dx, dy) = (x2 - x1, y2 - y1);
     let length = (dx * dx + dy * dy).sqrt().max(1e-9);
     let (ux, uy) = (dx / length, dy / length);
-    // Project the centre onto the line: `along` is the position of the projection, and `offset` its distance from the centre.
+    // Project the centre onto the line: `along` is the position of the projection, and `offset` its
+    // distance from the centre.
     let along = (50.0 - x1) * ux + (50.0 - y1) * uy;
     let offset = ((50.0 - x1) * uy - (50.0 - y1) * ux).abs();
     let half_chord = (INNER_RADIUS * INNER_RADIUS - offset * offset).max(0.0).sqrt();
@@ -99,7 +104,8 @@ pub fn midpoint_and_angle([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
     ((x1 + x2) / 2.0, (y1 + y2) / 2.0, libm::atan2(y2 - y1, x2 - x1) * 360.0 / TAU)
 }
 
-/// Returns, for each site that is not a control node, the control nodes from which it is cut off in either direction.
+/// Returns, for each site that is not a control node, the control nodes from which it is cut off in
+/// either direction.
 pub fn unreachable(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
     let mut unreachable: BTreeMap<Site, BTreeSet<ReplicaId>> = BTreeMap::new();
     for link in &view.cuts {
@@ -145,7 +151,8 @@ mod tests {
         assert!(partition_lines(&[0, 0, 0]).is_empty());
         let halves = partition_lines(&[0, 0, 2, 2]);
         assert_eq!(halves.len(), 1, "{halves:?}");
-        // The line runs from between the second and third nodes (bottom right) to between the fourth and first (top left).
+        // The line runs from between the second and third nodes (bottom right) to between the
+        // fourth and first (top left).
         let [x1, y1, x2, y2] = halves[0];
         assert!(x1 > 80.0, "{halves:?}");
         assert!(y1 > 80.0, "{halves:?}");

@@ -1,4 +1,5 @@
-//! The text of the protocol comparison, which runs one scenario under several consensus protocols side by side. Each protocol's run is called a lane.
+//! The text of the protocol comparison, which runs one scenario under several consensus protocols
+//! side by side. Each protocol's run is called a lane.
 
 use crate::frame::Frame;
 use crate::numbers::{self, format_decimal, format_duration};
@@ -83,7 +84,8 @@ pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
     lanes.iter().enumerate().map(name).collect()
 }
 
-/// Returns the time since the fault of the lane's leader, or `None` if there was none or the lane answers again.
+/// Returns the time since the fault of the lane's leader, or `None` if there was none or the lane
+/// answers again.
 fn unavailable_for(lane: &Frame) -> Option<Duration> {
     probe_metrics(lane)
         .failover
@@ -180,7 +182,8 @@ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
         .collect()
 }
 
-/// Returns an axis length that fits every lane's failover. The length grows by doubling, so that the bars are not rescaled in every frame.
+/// Returns an axis length that fits every lane's failover. The length grows by doubling, so that
+/// the bars are not rescaled in every frame.
 pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
     const SCALE_MIN_US: u64 = 400_000;
     let elapsed = |lane: &Frame| {
@@ -276,7 +279,8 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     LIVE_ROWS.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
 }
 
-/// Returns the costs that the probe client measured, with the values that the protocols predict. Empty if there is no probe client.
+/// Returns the costs that the probe client measured, with the values that the protocols predict.
+/// Empty if there is no probe client.
 pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     if !lanes.iter().any(has_probe) {
         return Vec::new();
@@ -330,7 +334,8 @@ pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
 }
 
-/// Describes the conditions of the comparison: the network, the probe client, and the lanes' timers and disks.
+/// Describes the conditions of the comparison: the network, the probe client, and the lanes' timers
+/// and disks.
 pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let session = run.session();
     let scenario = session.scenario();

@@ -1,4 +1,5 @@
-//! The layout of the control nodes as a ring: their positions ("seats"), the votes they have collected, and the label in the centre.
+//! The layout of the control nodes as a ring: their positions ("seats"), the votes they have
+//! collected, and the label in the centre.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
@@ -39,7 +40,8 @@ pub struct ControlNodeModel {
     pub role: Role,
     pub learner: bool,
     pub is_non_member: bool,
-    /// The ordinal of the node's term, which selects its colour. `term_label` is the displayed form.
+    /// The ordinal of the node's term, which selects its colour. `term_label` is the displayed
+    /// form.
     pub term: u64,
     pub term_label: String,
     /// The protocol's name for the node's role.
@@ -111,7 +113,8 @@ impl ControlNodeModel {
     }
 }
 
-/// Returns the position of node `index` of `count`, in percent of the ring's box. The first node is at the top, and the others follow clockwise.
+/// Returns the position of node `index` of `count`, in percent of the ring's box. The first node is
+/// at the top, and the others follow clockwise.
 pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
     if count <= 1 {
         return [50.0, 50.0];
@@ -120,7 +123,8 @@ pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
     [50.0 + RADIUS * sin, 50.0 - RADIUS * cos]
 }
 
-/// Returns the side of a node on which its name goes: outside the ring, so that no message covers it.
+/// Returns the side of a node on which its name goes: outside the ring, so that no message covers
+/// it.
 pub fn side_of([x, y]: [f64; 2]) -> &'static str {
     match (x, y) {
         (x, _) if x < 49.0 => "west",
@@ -139,7 +143,8 @@ pub fn ballot_at(ballot: &Ballot, index: usize, count: usize) -> [f64; 2] {
     [40.0 + 21.0 * dx / distance, 40.0 + 21.0 * dy / distance]
 }
 
-/// Returns the lines for the ring's centre: the term, the leader or the candidate's votes, and the number of committed entries. Returns `None` for fewer than three nodes, which leave no space.
+/// Returns the lines for the ring's centre: the term, the leader or the candidate's votes, and the
+/// number of committed entries. Returns `None` for fewer than three nodes, which leave no space.
 pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
     let nodes = &frame.view.control;
     if nodes.len() < 3 {
@@ -176,7 +181,8 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
     ])
 }
 
-/// Returns the count shown on the control plane (recorded tasks or ready containers), and its label.
+/// Returns the count shown on the control plane (recorded tasks or ready containers), and its
+/// label.
 pub fn ledger_count(view: &View) -> (String, Text) {
     let tally = &view.container_tally;
     if view.classes.is_empty() && !view.services.is_empty() {

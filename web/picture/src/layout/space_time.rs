@@ -1,4 +1,5 @@
-//! The space-time diagram: a lane for each participant, time to the right, and messages as lines between lanes.
+//! The space-time diagram: a lane for each participant, time to the right, and messages as lines
+//! between lanes.
 
 pub mod plan;
 pub mod marks;

@@ -1,4 +1,5 @@
-//! The overall layout of the stage (the diagram of the cluster): the number of worker cards and columns, and the policy names on the gateway.
+//! The overall layout of the stage (the diagram of the cluster): the number of worker cards and
+//! columns, and the policy names on the gateway.
 
 use crate::text::{Lang, name_of_key};
 use switchyard::balance::Balance;
@@ -16,7 +17,8 @@ pub const CENTRAL_TASKS_MAX: usize = 24;
 /// The maximum number of workers drawn as cards. Larger clusters are drawn as a heat map.
 pub const CARDS_MAX: usize = 50;
 
-/// Returns the number of card columns that leaves the fewest empty cells, and the number to use if four columns do not fit.
+/// Returns the number of card columns that leaves the fewest empty cells, and the number to use if
+/// four columns do not fit.
 pub fn column_counts(workers: usize) -> (usize, usize) {
     let empty_cells = |columns: usize| workers.next_multiple_of(columns) - workers;
     match workers {

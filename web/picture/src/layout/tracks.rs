@@ -1,4 +1,6 @@
-//! The positions on the stage (the diagram of the cluster), and the message tracks between them. The live page measures the positions and a static image computes them; both derive the same tracks.
+//! The positions on the stage (the diagram of the cluster), and the message tracks between them.
+//! The live page measures the positions and a static image computes them; both derive the same
+//! tracks.
 
 use super::geometry::{self, Rect, Track};
 use std::collections::BTreeMap;
@@ -47,7 +49,8 @@ impl StageLayout {
         Some(if forward { track } else { track.reversed() })
     }
 
-    /// Returns SVG path data for the permanently drawn tracks: from the clients to the gateway, on to the control plane, and to each worker.
+    /// Returns SVG path data for the permanently drawn tracks: from the clients to the gateway, on
+    /// to the control plane, and to each worker.
     pub fn rails(&self) -> String {
         let StageLayout { hub, grid, ref rects, .. } = *self;
         let gateway = rects.get(&Site::Gateway);

@@ -1,4 +1,5 @@
-//! Navigation between cues (the points at which a presentation pauses), for a presenter's remote control.
+//! Navigation between cues (the points at which a presentation pauses), for a presenter's remote
+//! control.
 
 use super::{BATCH, Player};
 use crate::cue::playback_start;
@@ -8,7 +9,10 @@ use switchyard::ids::Seq;
 use switchyard::session::Advanced;
 
 impl Player {
-    /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played. Jumps directly to the cue if `reduced_motion` is set or playback is already heading for it. Returns false if the run is over, or if no cue was found before `is_out_of_time` returned true.
+    /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played.
+    /// Jumps directly to the cue if `reduced_motion` is set or playback is already heading for it.
+    /// Returns false if the run is over, or if no cue was found before `is_out_of_time` returned
+    /// true.
     pub fn play_to_cue(
         &mut self,
         reduced_motion: bool,
@@ -53,7 +57,8 @@ impl Player {
         self.seek(at);
     }
 
-    /// Simulates ahead to find the time of the next cue or stop condition, and then returns to `now`.
+    /// Simulates ahead to find the time of the next cue or stop condition, and then returns to
+    /// `now`.
     fn next_cue(&mut self, now: Time, mut is_out_of_time: impl FnMut() -> bool) -> Option<Time> {
         let cues = self.cues.as_mut()?;
         let mut session = self.session.borrow_mut();

@@ -1,4 +1,5 @@
-//! Automatic fast-forward: playback speeds up while little happens, and slows down again before the next highlight.
+//! Automatic fast-forward: playback speeds up while little happens, and slows down again before the
+//! next highlight.
 
 use super::Player;
 use crate::cue::is_exercise;
@@ -15,7 +16,8 @@ const OPENING_S: u64 = 2;
 const AFTERMATH_S: u64 = 5;
 /// The real seconds of normal playback before a highlight.
 const RUN_UP_S: u64 = 1;
-/// The target real time for playing an uneventful interval, in microseconds. It may take up to 2.5 times as long.
+/// The target real time for playing an uneventful interval, in microseconds. It may take up to 2.5
+/// times as long.
 const FAST_FORWARD_US: u64 = 1_000_000;
 
 /// The times in a run that are worth watching.
@@ -27,7 +29,8 @@ pub(super) struct Highlights {
 }
 
 impl Highlights {
-    /// Finds the highlights from a run's last frame: its timeline marks from the [`turning_point`] on, and every scheduling decision if there are only a few tasks.
+    /// Finds the highlights from a run's last frame: its timeline marks from the [`turning_point`]
+    /// on, and every scheduling decision if there are only a few tasks.
     pub fn from_final_frame(final_frame: &Frame) -> Self {
         let marks = final_frame.timeline.marks();
         let session = final_frame.session();
@@ -50,7 +53,8 @@ impl Highlights {
         Self { opening, times }
     }
 
-    /// Returns the fast-forward speed at `now` and the time until which it applies, if it is faster than `chosen`.
+    /// Returns the fast-forward speed at `now` and the time until which it applies, if it is faster
+    /// than `chosen`.
     fn speed(&self, now: Time, chosen: Speed) -> Option<(Speed, Time)> {
         let after = |at: Time, seconds| Time(at.0.saturating_add(chosen.simulated_micros(seconds)));
         let (past, coming) = self.times.split_at(self.times.partition_point(|at| *at <= now));
@@ -67,7 +71,8 @@ impl Highlights {
     }
 }
 
-/// Returns the time of the first fault, or of the first change other than the start of the run or a job's next stage.
+/// Returns the time of the first fault, or of the first change other than the start of the run or a
+/// job's next stage.
 fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
     let is_turning_point = |mark: &&TimelineMark| match mark.kind {
         MarkKind::Crash | MarkKind::Down => true,
@@ -78,7 +83,8 @@ fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
 }
 
 impl Player {
-    /// Returns the current playback speed and the latest time until which it applies. Fast-forward is off once the user has applied an input or chosen a speed.
+    /// Returns the current playback speed and the latest time until which it applies. Fast-forward
+    /// is off once the user has applied an input or chosen a speed.
     pub(super) fn pace(&self) -> (Speed, Time) {
         let eased = self.easing.effective_speed(self.speed);
         let session = self.session.borrow();

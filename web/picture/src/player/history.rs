@@ -33,7 +33,8 @@ impl Player {
         self.watch = Watch::new(remaining.collect::<Vec<_>>());
     }
 
-    /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses and returns it.
+    /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses
+    /// and returns it.
     pub fn undo(&mut self, redo: bool) -> Option<Deed> {
         let previous_run = self.session.borrow().run();
         let action =
@@ -57,7 +58,8 @@ impl Player {
     /// Pauses the run when `condition` becomes true.
     ///
     /// # Errors
-    /// Returns an error, with its position, if `condition` cannot be parsed or uses an unknown name.
+    /// Returns an error, with its position, if `condition` cannot be parsed or uses an unknown
+    /// name.
     pub fn stop_when(&mut self, condition: &str) -> Result<(), ParseError> {
         let predicate = Predicate::parse(condition)?;
         let session = self.session.borrow();
@@ -86,7 +88,8 @@ impl Player {
         self.stop_hit.take()
     }
 
-    /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none, or if none was found before `is_out_of_time` returned true.
+    /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none,
+    /// or if none was found before `is_out_of_time` returned true.
     pub fn jump(
         &mut self,
         kind: EventCategory,

@@ -1,6 +1,8 @@
-//! Lookahead: a second player simulates the run to its end, a little in each animation frame, so that its length, timeline marks and result are known early.
+//! Lookahead: a second player simulates the run to its end, a little in each animation frame, so
+//! that its length, timeline marks and result are known early.
 //!
-//! The lookahead runs on the page's thread, because the web worker is a separate download that a first visit would have to wait for.
+//! The lookahead runs on the page's thread, because the web worker is a separate download that a
+//! first visit would have to wait for.
 
 use super::{BATCH, Player, fast_forward::Highlights};
 use crate::frame::Frame;
@@ -8,7 +10,8 @@ use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
 use switchyard::session::Deed;
 
-/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown until it is played.
+/// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
+/// until it is played.
 const STEPS_MAX: u64 = 4_000_000;
 /// The maximum number of batches per animation frame, regardless of the time budget.
 const BATCHES_MAX: usize = 25;
@@ -63,7 +66,8 @@ impl Lookahead {
 }
 
 impl Player {
-    /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is false, discards it.
+    /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is
+    /// false, discards it.
     pub fn look_ahead(&mut self, enabled: bool) {
         let session = self.session.borrow();
         let is_current =
@@ -79,7 +83,8 @@ impl Player {
             && self.lookahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
     }
 
-    /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the work.
+    /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the
+    /// work.
     pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         self.is_looking_ahead()
             && self
@@ -94,7 +99,8 @@ impl Player {
         self.baseline = Some(Lookahead::new(origin, self.run_id, &[]));
     }
 
-    /// Starts `config`, which is `origin` with one setting changed, and compares the two. A finished lookahead of `origin` is reused.
+    /// Starts `config`, which is `origin` with one setting changed, and compares the two. A
+    /// finished lookahead of `origin` is reused.
     ///
     /// # Errors
     /// Returns an error if `config` is invalid, like [`Player::load`].

@@ -1,4 +1,5 @@
-//! The side-by-side runs ("lanes") of a scenario that compares protocols. They are derived from the scenario and the inputs, so no command opens them.
+//! The side-by-side runs ("lanes") of a scenario that compares protocols. They are derived from the
+//! scenario and the inputs, so no command opens them.
 
 use super::Player;
 use crate::frame::{Frame, FrameData, StageSide};
@@ -12,7 +13,8 @@ use switchyard::session::Rejected;
 
 pub(super) struct ProtocolLanes {
     pub lanes: Lanes,
-    /// The ID of the run that the lanes were built from. Together with `inputs` it shows whether they are current.
+    /// The ID of the run that the lanes were built from. Together with `inputs` it shows whether
+    /// they are current.
     run_id: u32,
     inputs: Vec<Step>,
 }
@@ -41,7 +43,8 @@ impl Player {
         });
     }
 
-    /// Checks that every compared protocol supports `input`, because an input goes to all lanes or to none.
+    /// Checks that every compared protocol supports `input`, because an input goes to all lanes or
+    /// to none.
     pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
         let compared = self.session.borrow().scenario().compared();
         let mut all_abilities = compared.iter().filter_map(ControlPolicy::abilities);

@@ -1,4 +1,5 @@
-//! Seeking. A policy script can make every event slow, and a script from a link is untrusted, so a scripted run seeks incrementally.
+//! Seeking. A policy script can make every event slow, and a script from a link is untrusted, so a
+//! scripted run seeks incrementally.
 
 use super::{BATCH, Player};
 use crate::speed::TimeRemainder;
@@ -10,7 +11,8 @@ use switchyard::session::{Departure, Mark};
 /// The number of steps that an incremental seek takes immediately.
 const SEEK_BATCH: u64 = 50_000;
 
-/// The fingerprints (hashes of the run) stored in a share link, and the engine version that computed them.
+/// The fingerprints (hashes of the run) stored in a share link, and the engine version that
+/// computed them.
 pub(super) struct LinkFingerprints {
     at: Time,
     hash: u64,
@@ -19,7 +21,8 @@ pub(super) struct LinkFingerprints {
 }
 
 impl Player {
-    /// Opens the run of a share link and seeks to the link's time. A scripted run may not have arrived on return.
+    /// Opens the run of a share link and seeks to the link's time. A scripted run may not have
+    /// arrived on return.
     pub(crate) fn open(mut run_link: RunLink) -> Result<Self, String> {
         let link = &mut run_link.link;
         let at = link.at;
@@ -36,7 +39,8 @@ impl Player {
         Ok(Self { link_fingerprints, ..player })
     }
 
-    /// Returns where the run differs from the shared one, and the engine version that shared it. The check is made only once, on reaching the link's time.
+    /// Returns where the run differs from the shared one, and the engine version that shared it.
+    /// The check is made only once, on reaching the link's time.
     pub fn take_divergence(&mut self) -> Option<(Departure, String)> {
         let LinkFingerprints { at, hash, marks, engine } =
             self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
@@ -46,7 +50,8 @@ impl Player {
             .then(|| (session.find_divergence(&marks), engine))
     }
 
-    /// Seeks to `to`, but not beyond the end of the run. A scripted run may [lag](Self::is_lagging) for a while.
+    /// Seeks to `to`, but not beyond the end of the run. A scripted run may [lag](Self::is_lagging)
+    /// for a while.
     pub fn seek(&mut self, to: Time) {
         let has_script = {
             let session = self.session.borrow();
@@ -81,7 +86,8 @@ impl Player {
         self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
     }
 
-    /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at the normal end of the run.
+    /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at
+    /// the normal end of the run.
     pub fn destination(&self) -> Time {
         let session = self.session.borrow();
         let has_ended = session.is_over() && session.world().script_fault().is_none();

@@ -1,6 +1,7 @@
 //! Slow motion during elections: an election of 180 ms is over before it can be seen.
 //!
-//! An election that never ends would stall playback for minutes, so slow motion ends after [`SLOW_MOTION_MAX`] of real time.
+//! An election that never ends would stall playback for minutes, so slow motion ends after
+//! [`SLOW_MOTION_MAX`] of real time.
 
 use crate::quorum::can_elect;
 use crate::race::LaneState;
@@ -11,17 +12,21 @@ use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{Health, View};
 
-/// The real time over which one election timeout is played, at least, while the control nodes wait for a leader.
+/// The real time over which one election timeout is played, at least, while the control nodes wait
+/// for a leader.
 const WAITING_US: u64 = 2_000_000;
-/// The real time over which one election timeout is played, at least, while votes are in flight. Voting takes only a fraction of a timeout.
+/// The real time over which one election timeout is played, at least, while votes are in flight.
+/// Voting takes only a fraction of a timeout.
 const VOTING_US: u64 = 12_000_000;
 
-/// The simulated time for which an election is slowed down when protocols are compared side by side.
+/// The simulated time for which an election is slowed down when protocols are compared side by
+/// side.
 const CAMPAIGN: Duration = Duration::from_millis(240);
 
 /// The longest that slow motion lasts, in real time.
 const SLOW_MOTION_MAX: Duration = Duration::from_millis(8_000);
-/// The real time without an election after which the next one counts as new. Leaders that fail immediately thus count as one long election.
+/// The real time without an election after which the next one counts as new. Leaders that fail
+/// immediately thus count as one long election.
 const ELECTION_GAP: Duration = Duration::SECOND;
 
 /// The state of automatic slow motion.
@@ -72,7 +77,8 @@ impl Easing {
         self.overridden = self.slow.is_some();
     }
 
-    /// Updates slow motion for a protocol comparison. It lasts from the first campaign after a fault until all protocols answer again, but at most `CAMPAIGN` for each.
+    /// Updates slow motion for a protocol comparison. It lasts from the first campaign after a
+    /// fault until all protocols answer again, but at most `CAMPAIGN` for each.
     pub fn observe_lanes(&mut self, lanes: &[LaneState]) {
         let since_campaign = |lane: &LaneState| {
             let failover =
@@ -91,7 +97,8 @@ impl Easing {
     }
 }
 
-/// Returns a speed at which the current election can be followed, or `None` if there is none to watch.
+/// Returns a speed at which the current election can be followed, or `None` if there is none to
+/// watch.
 fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let live_nodes = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let has_leader = live_nodes().any(|node| node.replica.role == Role::Leader && !node.stale);
@@ -133,7 +140,8 @@ mod tests {
 
     const FRAME: Duration = Duration::from_millis(50);
 
-    /// Plays a run to its end. Returns the total real time in slow motion, and the number of leaders elected during it.
+    /// Plays a run to its end. Returns the total real time in slow motion, and the number of
+    /// leaders elected during it.
     fn watch(scenario: Scenario) -> (Duration, usize) {
         let mut player = Player::new(scenario).unwrap();
         player.set_easing(true, true, false);
@@ -154,7 +162,8 @@ mod tests {
 
     #[test]
     fn elections_that_cannot_succeed_do_not_hold_the_run() {
-        // No election can succeed from 6 s to 8 s. Two succeed: when the network heals, and after the leader crashes.
+        // No election can succeed from 6 s to 8 s. Two succeed: when the network heals, and after
+        // the leader crashes.
         let (slowed, elected) = watch(builtin::scenario("corrupt-disk").unwrap());
         assert!(slowed <= SLOW_MOTION_MAX + SLOW_MOTION_MAX, "{elected} in {slowed}");
         assert!(elected == 2, "{elected} in {slowed}");

@@ -1,4 +1,6 @@
-//! The edits that key presses and suggested fixes make in the script editor. Ranges are byte offsets; [`to_bytes`] and [`to_utf16`] convert from and to the UTF-16 offsets of a browser's text field.
+//! The edits that key presses and suggested fixes make in the script editor. Ranges are byte
+//! offsets; [`to_bytes`] and [`to_utf16`] convert from and to the UTF-16 offsets of a browser's
+//! text field.
 
 use super::tokens::is_word;
 use std::ops::Range;
@@ -30,7 +32,8 @@ impl Edit {
     }
 }
 
-/// Returns the edit for a key press, or `None` if the text field's default behaviour is right. `key` is spelled as in [`crate::actions`].
+/// Returns the edit for a key press, or `None` if the text field's default behaviour is right.
+/// `key` is spelled as in [`crate::actions`].
 pub fn edit_for_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
     let start = source[..selection.start].rfind('\n').map_or(0, |end| end + 1);
     let before = &source[start..selection.start];
@@ -76,7 +79,9 @@ fn outdent(line: &str) -> &str {
     line.strip_prefix('\t').unwrap_or(&line[spaces..])
 }
 
-/// Returns the byte range that a script error refers to. If the error suggests a fix, that is the occurrence of the misspelled word nearest to its column; otherwise it is the word or symbol at its column.
+/// Returns the byte range that a script error refers to. If the error suggests a fix, that is the
+/// occurrence of the misspelled word nearest to its column; otherwise it is the word or symbol at
+/// its column.
 pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
     let line_index = (fault.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(line_index).map(|line| line.len() + 1).sum();
@@ -113,7 +118,8 @@ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
     Some(start + offset..start + offset + length)
 }
 
-/// Returns the edit that a script error suggests, or `None` if there is no suggestion or the word is no longer there.
+/// Returns the edit that a script error suggests, or `None` if there is no suggestion or the word
+/// is no longer there.
 pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
     Some(Edit::typed(fault_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
 }
@@ -137,7 +143,8 @@ pub fn to_utf16(source: &str, bytes: usize) -> u32 {
 mod tests {
     use super::*;
 
-    /// Returns the source after pressing `key`. One `|` marks the caret, and two enclose a selection.
+    /// Returns the source after pressing `key`. One `|` marks the caret, and two enclose a
+    /// selection.
     fn pressed(key: &str, marked: &str) -> String {
         let source = marked.replace('|', "");
         let from = marked.find('|').unwrap();

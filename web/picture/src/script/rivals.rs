@@ -1,4 +1,5 @@
-//! Compares a policy script with built-in policies (its "rivals") by running each to the end on the same tasks, and with the optimal schedule if that is known.
+//! Compares a policy script with built-in policies (its "rivals") by running each to the end on the
+//! same tasks, and with the optimal schedule if that is known.
 
 use super::EVENTS_MAX;
 use crate::text::{Lang, Text, name_of_key};
@@ -82,7 +83,8 @@ pub struct Measure {
     pub label: Text,
     /// Whether the value is in seconds rather than a plain number.
     pub is_time: bool,
-    /// The metric's key in a scenario's `expect`. A `*` is replaced by the first autoscaled service.
+    /// The metric's key in a scenario's `expect`. A `*` is replaced by the first autoscaled
+    /// service.
     metric: &'static str,
 }
 
@@ -129,7 +131,9 @@ pub fn measures(role: Role) -> &'static [Measure] {
     }
 }
 
-/// Returns the keys of the built-in policies to compare with: first the simplest, then the one that the summary sentence uses. Autoscalers have no registry of keys, so the empty key means the rules in the scenario.
+/// Returns the keys of the built-in policies to compare with: first the simplest, then the one that
+/// the summary sentence uses. Autoscalers have no registry of keys, so the empty key means the
+/// rules in the scenario.
 pub fn rival_keys(role: Role) -> &'static [&'static str] {
     match role {
         Role::Queue => &["fcfs", "sjf", "srtf"],
@@ -175,7 +179,8 @@ pub struct Rivals {
 }
 
 impl Rivals {
-    /// Starts a comparison. Rows of an `earlier` comparison are reused if their configuration is unchanged, so editing the script costs only one run.
+    /// Starts a comparison. Rows of an `earlier` comparison are reused if their configuration is
+    /// unchanged, so editing the script costs only one run.
     pub fn new(config: &RunConfig, role: Role, earlier: Option<&Self>) -> Self {
         let earlier_row = |author: ScheduleAuthor, config: &RunConfig| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
@@ -282,7 +287,9 @@ fn bars(session: &Session) -> Option<Vec<Bar>> {
     Some(bars)
 }
 
-/// Returns the optimal schedule for the tasks of a first-come-first-served run, if that run fits the textbook model: each task ran uninterrupted as soon as it had arrived and the processor was free. Delays, I/O, faults and dependencies are outside the model.
+/// Returns the optimal schedule for the tasks of a first-come-first-served run, if that run fits
+/// the textbook model: each task ran uninterrupted as soon as it had arrived and the processor was
+/// free. Delays, I/O, faults and dependencies are outside the model.
 fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let Outcome::Done { bars, work, .. } = fcfs_outcome else { return None };
     let scenario = session.scenario();

@@ -1,6 +1,7 @@
 //! A tokeniser for the syntax highlighting of Rhai source code.
 //!
-//! The tokeniser is not a parser: it accepts any text, even invalid code, and the tokens of a line always concatenate to that line.
+//! The tokeniser is not a parser: it accepts any text, even invalid code, and the tokens of a line
+//! always concatenate to that line.
 
 /// The highlighting category of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,7 +89,8 @@ fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
     }
 }
 
-/// Returns the length of the string literal at the start of `rest`. Only a backtick string can span lines.
+/// Returns the length of the string literal at the start of `rest`. Only a backtick string can span
+/// lines.
 fn string_length(quote: char, rest: &str) -> usize {
     let mut is_escaped = false;
     for (index, character) in rest.char_indices().skip(1) {
@@ -105,7 +107,8 @@ fn string_length(quote: char, rest: &str) -> usize {
 mod tests {
     use super::*;
 
-    /// Returns `source` with each highlighted token in brackets, prefixed by the initial of its kind.
+    /// Returns `source` with each highlighted token in brackets, prefixed by the initial of its
+    /// kind.
     fn marked(source: &str) -> String {
         let token = |token: &Token| match token.kind {
             Kind::Plain => token.text.to_owned(),

@@ -1,4 +1,5 @@
-//! The text for the comparison of a policy script with built-in policies: formatted values, the best values, and a summary sentence.
+//! The text for the comparison of a policy script with built-in policies: formatted values, the
+//! best values, and a summary sentence.
 
 use super::fault_sentence;
 use super::rivals::{Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
@@ -55,14 +56,16 @@ impl Row {
 }
 
 impl Rivals {
-    /// Returns the work totals of `row` if it leaves far more unfinished than another row. Its times then cover only the finished tasks, so it cannot win.
+    /// Returns the work totals of `row` if it leaves far more unfinished than another row. Its
+    /// times then cover only the finished tasks, so it cannot win.
     pub fn shortfall(&self, row: &Row) -> Option<Work> {
         let totals: Vec<_> =
             [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
         shortfalls(&totals)[0]
     }
 
-    /// Returns whether `row` has the best value of the measure at `index`, and some other row does not.
+    /// Returns whether `row` has the best value of the measure at `index`, and some other row does
+    /// not.
     pub fn is_best(&self, row: &Row, index: usize) -> bool {
         let text = |value| format_value(&measures(self.role)[index], value);
         let eligible_value = |row: &Row| row.value(index).filter(|_| self.shortfall(row).is_none());

@@ -296,7 +296,8 @@ fn container_boxes(
     }
 }
 
-/// Draws one line per container with its name, followed by the number of containers that do not fit.
+/// Draws one line per container with its name, followed by the number of containers that do not
+/// fit.
 fn container_list(
     svg: &mut SvgBuilder,
     lang: Lang,

@@ -1,4 +1,5 @@
-//! Static versions of the page's charts of metrics over time: queue lengths, turnaround, utilisation and throughput.
+//! Static versions of the page's charts of metrics over time: queue lengths, turnaround,
+//! utilisation and throughput.
 
 use crate::chart::metrics::{self, Chart};
 use crate::frame::Frame;
@@ -26,7 +27,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     charts_for(frame).iter().map(|chart| chart.describe(lang, frame.view.now)).collect()
 }
 
-/// Returns the charts to draw. A run with clients or a failure detector gets their charts and the queue chart; other runs get all standard charts.
+/// Returns the charts to draw. A run with clients or a failure detector gets their charts and the
+/// queue chart; other runs get all standard charts.
 fn charts_for(frame: &Frame) -> Vec<Chart> {
     let metrics = &frame.view.metrics;
     let axis_end = frame.view.now.max(Time(1));

@@ -1,4 +1,5 @@
-//! Export requests to the background worker, which renders a figure or a data file for a run encoded as a share link.
+//! Export requests to the background worker, which renders a figure or a data file for a run
+//! encoded as a share link.
 
 use super::{Kind, Request, draw};
 use crate::player::Player;
@@ -35,7 +36,8 @@ pub enum DataExport {
     Metrics,
     /// The events with vector clocks, for ShiViz.
     Shiviz,
-    /// The database that `switchyard run --store` writes. [`ExportRequest::render`] returns it in Base64.
+    /// The database that `switchyard run --store` writes. [`ExportRequest::render`] returns it in
+    /// Base64.
     Database,
 }
 
@@ -69,7 +71,8 @@ impl DataExport {
     }
 }
 
-/// A request to export a figure or data. Enums are passed as strings, which keeps the serialisation code small.
+/// A request to export a figure or data. Enums are passed as strings, which keeps the serialisation
+/// code small.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExportRequest {
     /// The run and the time to export, encoded as the fragment of a share link.
@@ -102,7 +105,8 @@ impl ExportRequest {
         Ok(draw(&mut Player::from_session(session), at, &self.request()?))
     }
 
-    /// Renders the figure at each of `times`, as the frames of a video clip. The run is simulated only once.
+    /// Renders the figure at each of `times`, as the frames of a video clip. The run is simulated
+    /// only once.
     ///
     /// # Errors
     /// Returns an error if the run cannot be opened or the kind of figure is unknown.
@@ -141,7 +145,8 @@ impl ExportRequest {
     }
 }
 
-/// The number of steps per batch. Names are collected after each batch, before the world discards them.
+/// The number of steps per batch. Names are collected after each batch, before the world discards
+/// them.
 const STEPS: u64 = 1_000;
 
 /// Simulates the run up to `at` and returns its data in the format `data`.

@@ -1,4 +1,6 @@
-//! The static space-time diagram: a lane for each participant, and a slanted line for each message. It uses the same rows, messages and background as the page's panel, and ends at the figure's time.
+//! The static space-time diagram: a lane for each participant, and a slanted line for each message.
+//! It uses the same rows, messages and background as the page's panel, and ends at the figure's
+//! time.
 
 use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
 use super::text_fit::truncate;
@@ -223,7 +225,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Clips `line` to the diagram, and also returns whether the message ends within it. A run may end while a message is in flight.
+    /// Clips `line` to the diagram, and also returns whether the message ends within it. A run may
+    /// end while a message is in flight.
     fn clip_line(&self, line: &Line) -> Option<([f64; 4], bool)> {
         let (x1, y1) = (self.x(line.times.0), self.y(line.rows.0));
         let (x2, y2) = (self.x(line.times.1), self.y(line.rows.1));

@@ -73,7 +73,8 @@ pub fn message(
     }
 }
 
-/// The symbol of a legend entry. A `u16` is a task class, and a `u64` is a term; each selects the colour.
+/// The symbol of a legend entry. A `u16` is a task class, and a `u64` is a term; each selects the
+/// colour.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     Class(u16),

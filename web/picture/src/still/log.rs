@@ -1,4 +1,5 @@
-//! Draws the logs of all control nodes as a table, with a row for each node and a column for each log index. A cell's colour shows its entry's term. Only the newest columns that fit are drawn.
+//! Draws the logs of all control nodes as a table, with a row for each node and a column for each
+//! log index. A cell's colour shows its entry's term. Only the newest columns that fit are drawn.
 
 use super::legend::{self, Legend, Symbol, add_to_legend};
 use super::text_fit::truncate;

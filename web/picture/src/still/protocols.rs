@@ -1,4 +1,5 @@
-//! Draws consensus protocols side by side: a ring of control nodes for each, and a table of their terminology and costs.
+//! Draws consensus protocols side by side: a ring of control nodes for each, and a table of their
+//! terminology and costs.
 
 use super::text_fit::{truncate, wrap};
 use super::{ring, stage};

@@ -1,4 +1,5 @@
-//! Draws the control plane in the static cluster diagram: a ring of node icons, or a single disc if it is not replicated.
+//! Draws the control plane in the static cluster diagram: a ring of node icons, or a single disc if
+//! it is not replicated.
 
 use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
 use super::text_fit::width_of;

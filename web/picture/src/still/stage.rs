@@ -1,6 +1,8 @@
-//! Draws the stage (the diagram of the cluster) at one time: the gateway, the control plane, the workers, and the messages in flight.
+//! Draws the stage (the diagram of the cluster) at one time: the gateway, the control plane, the
+//! workers, and the messages in flight.
 //!
-//! The live page leaves positions to its style sheet, whereas this module computes them. Message tracks, icons and card contents are shared with the page.
+//! The live page leaves positions to its style sheet, whereas this module computes them. Message
+//! tracks, icons and card contents are shared with the page.
 
 use super::legend::{self, Legend, Symbol, add_to_legend, chip};
 use super::text_fit::truncate;
@@ -29,7 +31,8 @@ const SOURCES_WIDTH: f64 = 150.0;
 const COLUMN_GAP: f64 = 28.0;
 /// The y at which the columns begin, below their headings.
 const TOP: f64 = 46.0;
-/// The minimum width at which the workers fit beside the control plane. In narrower figures they go below it, as on a phone.
+/// The minimum width at which the workers fit beside the control plane. In narrower figures they go
+/// below it, as on a phone.
 const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
 /// The height of the workers' heading when they are below the control plane.
 const HEADING: f64 = 40.0;
@@ -102,7 +105,8 @@ pub fn stage(
         )
 }
 
-/// Returns the ring's bounding box, in which the `hub` rectangle is inset by about a seventh on each side.
+/// Returns the ring's bounding box, in which the `hub` rectangle is inset by about a seventh on
+/// each side.
 fn ring_area(layout: &StageLayout) -> Rect {
     let side = layout.hub.width / 0.72;
     Rect { x: layout.hub.x - side * 0.14, y: layout.hub.y - side * 0.14, width: side, height: side }

@@ -1,6 +1,8 @@
 //! A storyboard: the cluster diagram at the key events of a run, each with its time and a caption.
 //!
-//! The events are chosen from the trace in rounds: the first of each kind of turning point, then the second, and so on until the storyboard is full. They are shown in chronological order. The choice is deterministic.
+//! The events are chosen from the trace in rounds: the first of each kind of turning point, then
+//! the second, and so on until the storyboard is full. They are shown in chronological order. The
+//! choice is deterministic.
 
 use super::stage::stage;
 use super::text_fit::wrap;
@@ -25,7 +27,8 @@ const CAPTION_HEIGHT: f64 = 56.0;
 /// The maximum number of events of one kind that are considered.
 const PER_KIND_MAX: usize = 32;
 
-/// Returns the rank of the kind of `event`, where 0 is the most informative, or `None` if it is not a turning point.
+/// Returns the rank of the kind of `event`, where 0 is the most informative, or `None` if it is not
+/// a turning point.
 fn event_rank(event: &EventKind) -> Option<usize> {
     Some(match event {
         EventKind::Broken { .. } => 0,
@@ -54,13 +57,15 @@ fn event_rank(event: &EventKind) -> Option<usize> {
 }
 
 const RANK_COUNT: usize = 15;
-/// The rank of the first leader election. Later elections, which change the leader, have the next rank.
+/// The rank of the first leader election. Later elections, which change the leader, have the next
+/// rank.
 const LEADER: usize = 2;
 const COMPLETION: usize = 6;
 /// The first rank whose events are so common that a second one adds nothing.
 const FIRST_ROUTINE_RANK: usize = 13;
 
-/// Returns up to `max_count` key events of `trace` before `end`, in order. No two have the same time.
+/// Returns up to `max_count` key events of `trace` before `end`, in order. No two have the same
+/// time.
 pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut by_rank: [Vec<(Time, Seq)>; RANK_COUNT] = Default::default();
     for Event { seq, at, kind: event_kind, .. } in trace.until(end) {

@@ -12,7 +12,8 @@ pub fn truncate(text: &str, size: f64, width: f64) -> String {
     Font::plain(size).truncate(text, width)
 }
 
-/// Wraps `text` into at most `max_lines` lines of `width`. Any remainder is replaced by an ellipsis.
+/// Wraps `text` into at most `max_lines` lines of `width`. Any remainder is replaced by an
+/// ellipsis.
 pub fn wrap(text: &str, size: f64, width: f64, max_lines: usize) -> Vec<String> {
     Font::plain(size).wrap(text, width, max_lines)
 }

@@ -111,7 +111,8 @@ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
     sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)).collect()
 }
 
-/// Describes the latest events, except the sending and delivery of messages, which the diagram shows as lines.
+/// Describes the latest events, except the sending and delivery of messages, which the diagram
+/// shows as lines.
 fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let is_message = |kind: &EventKind| {

@@ -1,6 +1,8 @@
-//! The autoscaling picture: the control loop with its latest values, the containers on their nodes, and their history.
+//! The autoscaling picture: the control loop with its latest values, the containers on their nodes,
+//! and their history.
 //!
-//! If there is no horizontal autoscaler, metrics of the node pools or of the services replace the control loop.
+//! If there is no horizontal autoscaler, metrics of the node pools or of the services replace the
+//! control loop.
 
 mod model;
 mod cards;

@@ -1,6 +1,8 @@
-//! The load balancing picture: the workers that the last decision considered, their queues as columns, and the resulting latencies.
+//! The load balancing picture: the workers that the last decision considered, their queues as
+//! columns, and the resulting latencies.
 //!
-//! If the workers are in several regions, a map shows where each region's tasks go. Tasks that have not arrived yet are not shown.
+//! If the workers are in several regions, a map shows where each region's tasks go. Tasks that have
+//! not arrived yet are not shown.
 
 pub(super) mod recent;
 pub(super) mod reason;

@@ -1,4 +1,5 @@
-//! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive groups.
+//! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive
+//! groups.
 
 use crate::chart::line::Series;
 use crate::frame::Frame;
@@ -28,7 +29,8 @@ impl<'a> Canvas<'a> {
         self.area.width < 600.0
     }
 
-    /// Returns whether the canvas is as short as an embed, so that only the main part and its key metric fit.
+    /// Returns whether the canvas is as short as an embed, so that only the main part and its key
+    /// metric fit.
     pub(super) fn is_short(&self) -> bool {
         self.area.height < 340.0
     }
@@ -39,7 +41,8 @@ impl<'a> Canvas<'a> {
         if view.until == Time::NEVER { crate::ticks::timeline_end(view.now) } else { view.until }
     }
 
-    /// Returns a series up to `end` from the baseline run (the run before the user changed a setting), if there is one. It belongs first among a chart's series.
+    /// Returns a series up to `end` from the baseline run (the run before the user changed a
+    /// setting), if there is one. It belongs first among a chart's series.
     pub(super) fn baseline_series(
         &self,
         end: Time,
@@ -59,7 +62,8 @@ impl<'a> Canvas<'a> {
     }
 }
 
-/// Returns the line style for the baseline run: wide and pale, so that it shows even under a line with the same values.
+/// Returns the line style for the baseline run: wide and pale, so that it shows even under a line
+/// with the same values.
 pub(super) fn baseline_style() -> Style {
     Style::line(Colour::Soft, 4.0).opacity(0.45)
 }
@@ -110,7 +114,9 @@ pub(super) fn button(
     svg.within(Element::new("g").with("data-touch", value).with("aria-label", label), draw);
 }
 
-/// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in the picture. Tests find the group by its key. The page animates changes of the point while the group keeps its parent, so parts that move continuously with time should be drawn without a key.
+/// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in
+/// the picture. Tests find the group by its key. The page animates changes of the point while the
+/// group keeps its parent, so parts that move continuously with time should be drawn without a key.
 pub(super) fn keyed_group(
     svg: &mut SvgBuilder,
     key: &str,

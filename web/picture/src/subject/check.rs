@@ -48,7 +48,8 @@ impl Drawn {
         drawn
     }
 
-    /// Returns the items whose keys start with `prefix`, each as the rest of its key and its position.
+    /// Returns the items whose keys start with `prefix`, each as the rest of its key and its
+    /// position.
     pub fn items_with_prefix(&self, prefix: &str) -> Vec<(&str, (f64, f64))> {
         self.items.iter().filter_map(|(key, at)| Some((key.strip_prefix(prefix)?, *at))).collect()
     }
@@ -132,7 +133,8 @@ pub fn player(scenario: &str) -> Player {
     .unwrap()
 }
 
-/// Calls `visit` with the run's last frame, and then rewinds through `count` earlier frames, ending at the start.
+/// Calls `visit` with the run's last frame, and then rewinds through `count` earlier frames, ending
+/// at the start.
 pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Frame)) {
     player.seek(Time::NEVER);
     let end = player.frame().view.now.0;
@@ -143,7 +145,8 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
     }
 }
 
-/// Asserts that the picture is legible at every size and has valid texts and a valid knob, for all built-in scenarios of `subject` and for `others`.
+/// Asserts that the picture is legible at every size and has valid texts and a valid knob, for all
+/// built-in scenarios of `subject` and for `others`.
 pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
     let keys =

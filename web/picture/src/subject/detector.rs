@@ -1,4 +1,6 @@
-//! The failure detection picture: which nodes monitor which, what each believes about one focused worker, and how quickly and how accurately it is declared dead. For a redundant service, whose spares react to such verdicts, the picture shows the units and the availability instead.
+//! The failure detection picture: which nodes monitor which, what each believes about one focused
+//! worker, and how quickly and how accurately it is declared dead. For a redundant service, whose
+//! spares react to such verdicts, the picture shows the units and the availability instead.
 
 mod model;
 mod lanes;
@@ -31,7 +33,8 @@ pub const PICTURE: Picture = Picture {
     knob,
 };
 
-/// Each detector's key, its most important parameter, and preset values for that parameter. Durations are in seconds.
+/// Each detector's key, its most important parameter, and preset values for that parameter.
+/// Durations are in seconds.
 const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
     ("fixed_timeout", "timeout", &[1.1, 1.3, 1.6, 2.0, 3.0, 5.0]),
     ("phi_accrual", "threshold", &[1.0, 2.0, 4.0, 8.0, 16.0]),

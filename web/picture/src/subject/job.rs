@@ -1,4 +1,5 @@
-//! The picture of a job with many tasks on several nodes: its structure (a dependency graph, stages, or a bag of independent tasks) and a Gantt chart of the nodes.
+//! The picture of a job with many tasks on several nodes: its structure (a dependency graph,
+//! stages, or a bag of independent tasks) and a Gantt chart of the nodes.
 
 mod model;
 mod tile;

@@ -1,10 +1,12 @@
-//! The knob of a picture: one setting that the user can adjust. Each value reruns the scenario with the same seed.
+//! The knob of a picture: one setting that the user can adjust. Each value reruns the scenario with
+//! the same seed.
 
 use crate::parts::strip_parenthetical;
 use crate::ticks;
 use switchyard::scenario::{Scenario, ScenarioError};
 
-/// The label length that fits in two lines of a segmented button, in bytes. A Chinese character takes three.
+/// The label length that fits in two lines of a segmented button, in bytes. A Chinese character
+/// takes three.
 const SEGMENT_BYTES: usize = 26;
 
 /// The maximum number of steps between two preset values of a numeric knob.
@@ -46,7 +48,8 @@ impl Choice {
         }
     }
 
-    /// Returns `scenario` with this value applied. Its `expect` and `lanes` sections referred to the old value, so they are removed.
+    /// Returns `scenario` with this value applied. Its `expect` and `lanes` sections referred to
+    /// the old value, so they are removed.
     ///
     /// # Errors
     /// Returns an error if the value is invalid for `scenario`.
@@ -64,7 +67,8 @@ impl Choice {
 }
 
 impl Knob {
-    /// Returns the choice at `index` as it appears in a sentence. A number is prefixed with the setting's name.
+    /// Returns the choice at `index` as it appears in a sentence. A number is prefixed with the
+    /// setting's name.
     pub fn setting_label(&self, index: usize) -> String {
         let choice = &self.choices[index];
         if self.is_numeric {
@@ -74,7 +78,8 @@ impl Knob {
         }
     }
 
-    /// Creates a numeric knob from the ascending `presets`, the scenario's `current` value, and finer steps between them.
+    /// Creates a numeric knob from the ascending `presets`, the scenario's `current` value, and
+    /// finer steps between them.
     pub(super) fn numeric(
         label: &str,
         current: f64,
@@ -99,7 +104,8 @@ impl Knob {
         Self { label: label.to_owned(), choices, chosen, is_numeric: true }
     }
 
-    /// Creates a knob for named alternatives, such as policies. If `current` is not among the `presets`, it comes first.
+    /// Creates a knob for named alternatives, such as policies. If `current` is not among the
+    /// `presets`, it comes first.
     pub(super) fn categorical(
         label: &str,
         current: &str,

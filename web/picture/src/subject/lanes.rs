@@ -1,4 +1,5 @@
-//! Helpers for Gantt charts that grow with the run: the bars so far, their time labels, and the latest notable event.
+//! Helpers for Gantt charts that grow with the run: the bars so far, their time labels, and the
+//! latest notable event.
 //!
 //! Unlike [`crate::chart::gantt`], these charts show nothing after the playhead.
 
@@ -65,7 +66,8 @@ impl RecentBars {
         Self { bars, from, now: last.unwrap_or(view.now).min(view.now) }
     }
 
-    /// Returns the ends of the time axis for a run that is expected to last until `expected_end`. The axis grows in round steps.
+    /// Returns the ends of the time axis for a run that is expected to last until `expected_end`.
+    /// The axis grows in round steps.
     pub fn window(&self, frame: &Frame, expected_end: Time) -> (Time, Time) {
         let step = ticks::time_step(self.now.since(self.from), 4).0;
         let to = if frame.view.over {
@@ -137,7 +139,8 @@ pub fn seconds_label(value: f64) -> String {
     duration_label(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
-/// Draws a metric in one line of 18 pixels, for areas too small for [`crate::parts::headline_metric`].
+/// Draws a metric in one line of 18 pixels, for areas too small for
+/// [`crate::parts::headline_metric`].
 pub fn metric_line(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
     let style = TextStyle::new(17.0, colour).bold();
     label(
@@ -150,7 +153,8 @@ pub fn metric_line(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, valu
     svg.text(area.right(), area.y + 15.0, style.end(), value);
 }
 
-/// Returns all tasks of `scenario` if they are all listed explicitly and there are at most `max_count`.
+/// Returns all tasks of `scenario` if they are all listed explicitly and there are at most
+/// `max_count`.
 pub fn listed_tasks(scenario: &Scenario, max_count: usize) -> Option<Vec<&TaskSpec>> {
     let is_listed = scenario
         .workload
@@ -161,7 +165,9 @@ pub fn listed_tasks(scenario: &Scenario, max_count: usize) -> Option<Vec<&TaskSp
     (is_listed && tasks.len() <= max_count).then_some(tasks)
 }
 
-/// Finds the last time at which an event with a `rank` above 0 happened, and returns the latest of the highest-ranked events at that time. Node faults, recoveries and policy changes outrank everything else.
+/// Finds the last time at which an event with a `rank` above 0 happened, and returns the latest of
+/// the highest-ranked events at that time. Node faults, recoveries and policy changes outrank
+/// everything else.
 pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
     let rank = |event: &Event| match event.kind {
         EventKind::NodeCrashed { .. }
@@ -183,7 +189,8 @@ pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<
     ranked.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
 }
 
-/// Builds the caption for the end of a run. If work is stuck, a sentence about that replaces `detail`.
+/// Builds the caption for the end of a run. If work is stuck, a sentence about that replaces
+/// `detail`.
 pub fn result_caption(frame: &Frame, lang: Lang, summary: String, detail: String) -> StageCaption {
     let stuck =
         frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);

@@ -1,4 +1,5 @@
-//! The picture of replicated logs: a row for each control node with its memory and its disk, and a column for each relevant log index.
+//! The picture of replicated logs: a row for each control node with its memory and its disk, and a
+//! column for each relevant log index.
 
 mod model;
 mod columns;
@@ -24,7 +25,8 @@ pub const PICTURE: Picture = Picture {
     knob,
 };
 
-/// Returns the picture's adjustable setting: that of a disk fault if there is one; otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
+/// Returns the picture's adjustable setting: that of a disk fault if there is one; otherwise a log
+/// repair rule if the scenario gives initial logs; otherwise the snapshot interval.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     let disk_knob =
@@ -99,7 +101,8 @@ fn checksums_knob(current: Checksums, lang: Lang) -> Knob {
     choice_knob(Text::LogsKnobCorrupt, "disks.checksums", current, &options, lang)
 }
 
-/// Returns a knob for log repair. The rule for committing entries of old terms matters only if a leader crashes, so other scenarios get the speed of backtracking.
+/// Returns a knob for log repair. The rule for committing entries of old terms matters only if a
+/// leader crashes, so other scenarios get the speed of backtracking.
 fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
     const COMMIT_OLD_TERM: &str = "commit_old_term";
     if let Some(mistake) = control.mistake().filter(|mistake| *mistake != COMMIT_OLD_TERM) {

@@ -1,4 +1,5 @@
-//! The final metrics of a run, selected by the kind of picture that shows it, and their comparison with an earlier run.
+//! The final metrics of a run, selected by the kind of picture that shows it, and their comparison
+//! with an earlier run.
 
 use super::{paxos, ring};
 use crate::frame::Frame;
@@ -21,7 +22,8 @@ type Metric = (Text, String);
 pub struct Outcome {
     metrics: Vec<Metric>,
     work: Work,
-    /// Whether the outage was still going on when the run ended. Two such outages cannot be compared.
+    /// Whether the outage was still going on when the run ended. Two such outages cannot be
+    /// compared.
     is_outage_open: bool,
 }
 
@@ -59,7 +61,8 @@ impl Outcome {
         self.metrics.iter().filter(move |(label, _)| !(both_outages_open && *label == Text::Outage))
     }
 
-    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one run completed markedly less, the unfinished work is listed before them.
+    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one
+    /// run completed markedly less, the unfinished work is listed before them.
     pub fn differences(&self, earlier: &Self) -> Vec<Change> {
         let to_change = |(label, value): &Metric| {
             let before = earlier.value(*label).filter(|before| before != value)?;
@@ -76,7 +79,8 @@ impl Outcome {
         changes
     }
 
-    /// Returns a headline and a second line that compare this run with `earlier`. `setting` and `earlier_setting` are the names of the two runs.
+    /// Returns a headline and a second line that compare this run with `earlier`. `setting` and
+    /// `earlier_setting` are the names of the two runs.
     pub fn sentences(
         &self,
         earlier: &Self,

@@ -1,6 +1,8 @@
 //! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
 //!
-//! Every scenario has the same parts: the queue, the bins, the schedule and a bar for each class, job or tenant. The scenario's [`Topic`] selects the main part, which is still shown when space is short.
+//! Every scenario has the same parts: the queue, the bins, the schedule and a bar for each class,
+//! job or tenant. The scenario's [`Topic`] selects the main part, which is still shown when space
+//! is short.
 
 mod model;
 mod bins;

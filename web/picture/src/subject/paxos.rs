@@ -1,6 +1,8 @@
-//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the list of ballots (the "ladder").
+//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the
+//! list of ballots (the "ladder").
 //!
-//! Every node is an acceptor, and is drawn a second time as a proposer once it has started a ballot. If a run has several decrees, the latest is shown.
+//! Every node is an acceptor, and is drawn a second time as a proposer once it has started a
+//! ballot. If a run has several decrees, the latest is shown.
 
 mod decree;
 mod stage;
@@ -63,7 +65,9 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule, the knob toggles that rule. If the timeouts are too long for duelling proposers, it sets the second proposer's start time. Otherwise it sets the random backoff.
+/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule,
+/// the knob toggles that rule. If the timeouts are too long for duelling proposers, it sets the
+/// second proposer's start time. Otherwise it sets the random backoff.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     if let Some(mistake) = control.mistake() {
@@ -119,7 +123,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     ))
 }
 
-/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate bug `mistake`.
+/// Returns a knob that switches between the correct `protocol` and its variant with the deliberate
+/// bug `mistake`.
 pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
         let label =

@@ -1,4 +1,5 @@
-//! The picture of a queue discipline on one processor: the ordered ready queue, the CPU, and the resulting Gantt chart.
+//! The picture of a queue discipline on one processor: the ordered ready queue, the CPU, and the
+//! resulting Gantt chart.
 //!
 //! Nodes that are added during the run are not drawn.
 

@@ -60,7 +60,8 @@ pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
     }
 }
 
-/// Returns the faults so far in order of start time. Before the event window, only faults caused by scripted or user inputs are found.
+/// Returns the faults so far in order of start time. Before the event window, only faults caused by
+/// scripted or user inputs are found.
 pub fn faults(frame: &Frame) -> Vec<Fault> {
     let trace = frame.trace();
     let mut faults = Vec::new();
@@ -77,7 +78,8 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
             update_faults(frame, &mut faults, event);
         }
     }
-    // A `Reconfigured` event does not record whether errors begin or end, so check the current error rate.
+    // A `Reconfigured` event does not record whether errors begin or end, so check the current
+    // error rate.
     let has_errors =
         frame.view.metrics.resilience.as_ref().is_some_and(|view| view.errors.rate > 0.0);
     faults.retain(|fault| fault.node.is_some() || fault.to.is_some() || has_errors);

@@ -1,6 +1,8 @@
-//! Draws requests as a pipeline: clients, their guards, admission control, the queue and the server, joined by flows whose thickness represents their rate.
+//! Draws requests as a pipeline: clients, their guards, admission control, the queue and the
+//! server, joined by flows whose thickness represents their rate.
 //!
-//! Each layer of a call chain has its own pipeline. Individual requests are drawn only while they wait.
+//! Each layer of a call chain has its own pipeline. Individual requests are drawn only while they
+//! wait.
 
 mod model;
 mod gauge;
@@ -42,7 +44,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         draw_goodput_line(svg, canvas, &model, line);
         area = rest;
     }
-    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison with the baseline.
+    // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison
+    // with the baseline.
     if canvas.is_narrow() && canvas.is_short() && canvas.frame.baseline.is_some() {
         charts::draw(svg, canvas, &model, area);
         return canvas.area.height;

@@ -1,6 +1,9 @@
-//! The `ring` picture: the nodes that own each key or shard, and the items that moved when a node last joined or left.
+//! The `ring` picture: the nodes that own each key or shard, and the items that moved when a node
+//! last joined or left.
 //!
-//! Methods that use a hash ring are drawn as a ring, and the others as a grid. Owners are computed by the simulator's own balancers and partitioners. If the balancer does not hash, keys have no owners and the `balance` picture is drawn instead.
+//! Methods that use a hash ring are drawn as a ring, and the others as a grid. Owners are computed
+//! by the simulator's own balancers and partitioners. If the balancer does not hash, keys have no
+//! owners and the `balance` picture is drawn instead.
 
 mod owners;
 mod keys;

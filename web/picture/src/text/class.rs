@@ -1,6 +1,8 @@
 //! The classes of tasks in built-in scenarios, in Chinese.
 //!
-//! Inputs and metrics refer to a class by its name in the scenario, so the name is translated only for display. Other scenarios keep their own class names, except for a few generic ones. A built-in scenario is recognised by its title.
+//! Inputs and metrics refer to a class by its name in the scenario, so the name is translated only
+//! for display. Other scenarios keep their own class names, except for a few generic ones. A
+//! built-in scenario is recognised by its title.
 
 use super::Lang;
 use switchyard::builtin::TITLES;

@@ -1,6 +1,9 @@
 //! Chinese translations of the core's errors about scenarios, links, files and inputs.
 //!
-//! The core always reports errors in English. [`run`], [`file`], [`notes`] and [`script`] list its format strings exactly as in its source, each with a Chinese template in which `{0}` is the value of the first placeholder. A value may itself be a message. A message that matches no entry is shown untranslated. A test scans the core's source and lists the missing entries.
+//! The core always reports errors in English. [`run`], [`file`], [`notes`] and [`script`] list its
+//! format strings exactly as in its source, each with a Chinese template in which `{0}` is the
+//! value of the first placeholder. A value may itself be a message. A message that matches no entry
+//! is shown untranslated. A test scans the core's source and lists the missing entries.
 
 macro_rules! lines {
     ($($english:literal, $chinese:literal;)*) => {
@@ -36,7 +39,8 @@ const WRAPPERS: &[(&str, &str)] = &[
     ("line {} of the script: {}", "脚本第 {0} 行：{1}"),
 ];
 
-/// Messages into which the core inserts a single word of its own, with that word filled in so that it is translated too.
+/// Messages into which the core inserts a single word of its own, with that word filled in so that
+/// it is translated too.
 const WORDS: &[(&str, &str)] = &[
     ("there is no field {:?}: expected one of {}", "没有字段“{0}”：可用的有 {1}"),
     ("there is no kind {:?}: expected one of {}", "没有类型“{0}”：可用的有 {1}"),
@@ -48,7 +52,8 @@ const WORDS: &[(&str, &str)] = &[
 
 /// Translation of the core's errors into the user's language.
 pub trait TranslateError {
-    /// Returns the core's error `message` in this language, or unchanged if there is no translation.
+    /// Returns the core's error `message` in this language, or unchanged if there is no
+    /// translation.
     fn translate_error(self, message: &str) -> String;
 }
 
@@ -100,7 +105,8 @@ fn phrase(message: &str) -> Option<&'static str> {
     run::LINES.iter().find(|(english, _)| *english == message).map(|(_, chinese)| *chinese)
 }
 
-/// Splits `template` into pairs of literal text and the name of the following placeholder, plus the trailing text. Adjacent placeholders count as one.
+/// Splits `template` into pairs of literal text and the name of the following placeholder, plus the
+/// trailing text. Adjacent placeholders count as one.
 fn parse_template(template: &str) -> (Vec<(String, &str)>, String) {
     let mut placeholders = Vec::new();
     let mut literal = String::new();
@@ -126,10 +132,12 @@ fn parse_template(template: &str) -> (Vec<(String, &str)>, String) {
     (placeholders, literal + rest)
 }
 
-/// The text matched by a placeholder, and whether it was quoted. Quoted text is user input and is not translated.
+/// The text matched by a placeholder, and whether it was quoted. Quoted text is user input and is
+/// not translated.
 type Value<'m> = (&'m str, bool);
 
-/// Matches `message` against `template`. Returns the number of bytes matched literally and the placeholders' values.
+/// Matches `message` against `template`. Returns the number of bytes matched literally and the
+/// placeholders' values.
 fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> {
     let (placeholders, end) = parse_template(template);
     // `{:?}` puts a string in double quotes and a `char` in single quotes.

@@ -1,10 +1,12 @@
 //! The glossary: a one-line definition of the page's labels, shown as tooltips.
 //!
-//! Each entry lists all labels under which its term appears. The entry for a metric gives its formula, as computed by [`switchyard::view::Metrics`] and [`switchyard::view::Summary`].
+//! Each entry lists all labels under which its term appears. The entry for a metric gives its
+//! formula, as computed by [`switchyard::view::Metrics`] and [`switchyard::view::Summary`].
 
 use super::{Lang, Text};
 
-/// A glossary entry: the labels that it explains, the English definition and the Chinese definition.
+/// A glossary entry: the labels that it explains, the English definition and the Chinese
+/// definition.
 type Definition = (&'static [Text], &'static str, &'static str);
 
 const DEFINITIONS: &[Definition] = &[

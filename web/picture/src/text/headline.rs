@@ -1,6 +1,8 @@
-//! The headline above the picture of each built-in scenario: the textbook term, followed by the main point.
+//! The headline above the picture of each built-in scenario: the textbook term, followed by the
+//! main point.
 //!
-//! A headline must be self-contained, because a reader who follows a link may have seen no other scenario. It describes the scenario as a whole, while the caption describes current events.
+//! A headline must be self-contained, because a reader who follows a link may have seen no other
+//! scenario. It describes the scenario as a whole, while the caption describes current events.
 
 mod english;
 mod chinese;

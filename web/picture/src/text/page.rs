@@ -1,6 +1,8 @@
-//! The string catalogue: every string of the page, with English and Simplified Chinese side by side, in sections.
+//! The string catalogue: every string of the page, with English and Simplified Chinese side by
+//! side, in sections.
 //!
-//! Each submodule holds the sections of one topic as a macro, which appends them to its input and calls the next submodule's macro. The last macro turns all sections into one enum.
+//! Each submodule holds the sections of one topic as a macro, which appends them to its input and
+//! calls the next submodule's macro. The last macro turns all sections into one enum.
 
 macro_rules! catalogue {
     ($({ $($key:ident: $english:literal, $chinese:literal;)* })*) => {
@@ -28,7 +30,8 @@ macro_rules! catalogue {
     };
 }
 
-/// Defines a macro `$name` that appends a file's sections to its input and calls the next macro in the chain.
+/// Defines a macro `$name` that appends a file's sections to its input and calls the next macro in
+/// the chain.
 macro_rules! sections {
     ($dollar:tt $name:ident: $($sections:tt)*) => {
         macro_rules! $name {

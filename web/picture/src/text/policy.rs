@@ -1,4 +1,5 @@
-//! Chinese names and summaries of the policies, keyed like the core's policy tables, which hold the English.
+//! Chinese names and summaries of the policies, keyed like the core's policy tables, which hold the
+//! English.
 
 mod resilience;
 #[cfg(test)]
@@ -616,7 +617,8 @@ pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static 
         .map_or_else(|| pseudo::apply(entry.name), |translation| translation.1)
 }
 
-/// Returns the name of the policy with this `key`, or an empty string if family `F` has no such policy.
+/// Returns the name of the policy with this `key`, or an empty string if family `F` has no such
+/// policy.
 pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
     F::entry_of(key).map_or("", |entry| policy_name::<F>(lang, entry))
 }
@@ -627,9 +629,11 @@ pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'stat
         .map_or_else(|| pseudo::apply(entry.summary), |translation| translation.2)
 }
 
-/// Returns a parameter's display name in `lang`. The English name is normally its key in scenario files, with spaces for underscores.
+/// Returns a parameter's display name in `lang`. The English name is normally its key in scenario
+/// files, with spaces for underscores.
 pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
-    // These keys are the flags of the simulator in the OSTEP textbook, and are not self-explanatory.
+    // These keys are the flags of the simulator in the OSTEP textbook, and are not
+    // self-explanatory.
     let english = match (policy, param.key) {
         (_, "num_queues") => "levels",
         ("mlfq", "stay") => "I/O resets the quantum",

@@ -1,4 +1,5 @@
-//! Chinese translations of the consensus protocols' terminology. The English is in the protocols' profiles in the core. Names of messages and fields stay as in the papers.
+//! Chinese translations of the consensus protocols' terminology. The English is in the protocols'
+//! profiles in the core. Names of messages and fields stay as in the papers.
 
 use super::{Lang, pseudo};
 use switchyard::consensus::profile;

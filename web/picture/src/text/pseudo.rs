@@ -1,4 +1,6 @@
-//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that bypasses the catalogue is recognisable by its plain letters, and layouts too tight for German or Finnish show truncated text.
+//! Pseudo-localisation for tests: English with accents, 40 % longer, in brackets. Text that
+//! bypasses the catalogue is recognisable by its plain letters, and layouts too tight for German or
+//! Finnish show truncated text.
 //!
 //! `localStorage["switchyard.lang"] = "x-pseudo"` switches it on when the page is loaded.
 
@@ -12,7 +14,8 @@ pub const TAG: &str = "x-pseudo";
 static IS_ENABLED: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
-    /// The cache of pseudo-localised strings. They are leaked, because the page's strings live as long as the page.
+    /// The cache of pseudo-localised strings. They are leaked, because the page's strings live as
+    /// long as the page.
     static STRETCHED: RefCell<BTreeMap<&'static str, &'static str>> = const { RefCell::new(BTreeMap::new()) };
 }
 
@@ -31,10 +34,12 @@ fn stretch_cached(text: &'static str) -> &'static str {
         .with_borrow_mut(|cache| *cache.entry(text).or_insert_with(|| String::leak(stretch(text))))
 }
 
-/// The accented lower-case and upper-case alphabets. The letters are as wide as the plain ones, but extend further up or down.
+/// The accented lower-case and upper-case alphabets. The letters are as wide as the plain ones, but
+/// extend further up or down.
 const ACCENTED: [&str; 2] = ["åƀćđéƒğĥíĵķĺɱñóþɋŕšţúṽŵẋýž", "ÅƁĆĐÉƑĞĤÍĴĶĹṀÑÓÞɊŔŠŢÚṼŴẊÝŽ"];
 
-/// Pseudo-localises `text`, as in `[Şţóṕ one two]`: accents every letter outside placeholders and appends words to make it 40 % longer.
+/// Pseudo-localises `text`, as in `[Şţóṕ one two]`: accents every letter outside placeholders and
+/// appends words to make it 40 % longer.
 fn stretch(text: &str) -> String {
     let mut out = String::from("[");
     let mut in_placeholder = false;

@@ -1,4 +1,5 @@
-//! The groups of the built-in scenarios in the scenario chooser, and their Chinese titles and summaries. The English is in the scenario files.
+//! The groups of the built-in scenarios in the scenario chooser, and their Chinese titles and
+//! summaries. The English is in the scenario files.
 
 mod batch;
 mod elastic;
@@ -735,7 +736,8 @@ const TABLES: [&[ScenarioEntry]; 4] = [LINES, resilience::LINES, elastic::LINES,
 const COUNT: usize =
     LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
 
-/// The key and group of each scenario, in table order. They are extracted at compile time so that an English page does not download the Chinese texts.
+/// The key and group of each scenario, in table order. They are extracted at compile time so that
+/// an English page does not download the Chinese texts.
 const GROUP_OF: [(&str, Text); COUNT] = {
     let mut groups = [("", Text::GroupStart); COUNT];
     let mut index = 0;

@@ -1,4 +1,5 @@
-//! Chinese help for the names available to scripts, and Chinese titles of the example scripts. The English is in the core's tables.
+//! Chinese help for the names available to scripts, and Chinese titles of the example scripts. The
+//! English is in the core's tables.
 
 use super::{Lang, pseudo};
 use switchyard::script::{Example, Name};

@@ -6,7 +6,8 @@ use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
 use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Retirement};
 
-/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label is the node's name.
+/// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label
+/// is the node's name.
 pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => {

@@ -1,6 +1,8 @@
-//! The caption of the whole-cluster picture. An election is narrated step by step: the timeout, the votes and the new leader.
+//! The caption of the whole-cluster picture. An election is narrated step by step: the timeout, the
+//! votes and the new leader.
 //!
-//! An event is reported only while it is consistent with the current state. After that, the caption comes from [`status`].
+//! An event is reported only while it is consistent with the current state. After that, the caption
+//! comes from [`status`].
 
 pub use super::StageCaption;
 use super::ending::end_caption;
@@ -20,7 +22,8 @@ use switchyard::view::{ControlView, Health};
 
 /// The number of recent events that are searched for the steps of an election.
 const EVENT_WINDOW: usize = 20_000;
-/// The number of seconds of playback for which an election result takes priority over worker events.
+/// The number of seconds of playback for which an election result takes priority over worker
+/// events.
 const RESULT_SECONDS: u64 = 4;
 
 /// Returns the caption for `frame`.
@@ -36,7 +39,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.broken.is_some() { with_violation(frame, lang, caption) } else { caption }
 }
 
-/// Adds a safety violation to `caption`. A recent violation replaces the caption, and an older one replaces only its second line.
+/// Adds a safety violation to `caption`. A recent violation replaces the caption, and an older one
+/// replaces only its second line.
 fn with_violation(frame: &Frame, lang: Lang, caption: StageCaption) -> StageCaption {
     let violation = status::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
@@ -66,7 +70,8 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
 }
 
-/// Returns the caption for a replicated control plane. Recent faults, reads and refusals are reported unless an election is in progress. Otherwise the caption describes the leadership.
+/// Returns the caption for a replicated control plane. Recent faults, reads and refusals are
+/// reported unless an election is in progress. Otherwise the caption describes the leadership.
 fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
@@ -125,7 +130,8 @@ fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
     StageCaption { text: leadership(frame, lang), detail: task_summary(frame, lang) }
 }
 
-/// Returns whether playback is running and the leadership has just changed. Captions stay long enough to be read, so showing another event now would hide the result.
+/// Returns whether playback is running and the leadership has just changed. Captions stay long
+/// enough to be read, so showing another event now would hide the result.
 fn is_election_fresh(frame: &Frame) -> bool {
     let trace = frame.trace();
     let max_age_micros = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
@@ -136,7 +142,8 @@ fn is_election_fresh(frame: &Frame) -> bool {
             .any(|event| leadership_node(event).is_some())
 }
 
-/// Returns a caption for the latest leadership event, or `None` if there is none or there are fewer than two control nodes.
+/// Returns a caption for the latest leadership event, or `None` if there is none or there are fewer
+/// than two control nodes.
 pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     if frame.view.control.len() < 2 {
         return None;
@@ -176,7 +183,8 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     Some(caption)
 }
 
-/// Returns whether `node` is still in the state into which `event` put it. A leader must also have no rival, unless the event is recent.
+/// Returns whether `node` is still in the state into which `event` put it. A leader must also have
+/// no rival, unless the event is recent.
 fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     let leaders = frame
         .view
@@ -230,7 +238,8 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
     let past = || trace.until(frame.view.next).rev().take(EVENT_WINDOW);
     let is_transfer_target = matches!(&event.kind, EventKind::Consensus { note }
         if matches!(**note, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
-    // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts usually vary by a factor of two. A shorter silence means that the timer was fired early.
+    // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts
+    // usually vary by a factor of two. A shorter silence means that the timer was fired early.
     let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
     let text = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
         _ if is_transfer_target => lang.fill(Text::CaptionStandsAsHeir, &[&node.name]),
@@ -260,7 +269,8 @@ pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
     format_names(frame, lang, &votes(trace.until(event.seq).rev().take(EVENT_WINDOW), node))
 }
 
-/// Returns the control node of `event` if the event may affect leadership: a crash, or a change to a role other than follower.
+/// Returns the control node of `event` if the event may affect leadership: a crash, or a change to
+/// a role other than follower.
 fn leadership_node(event: &Event) -> Option<ReplicaId> {
     let Site::Control(node) = event.site else { return None };
     let affects_leadership = match &event.kind {
@@ -272,7 +282,8 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
     affects_leadership.then_some(node)
 }
 
-/// Returns the latest event in which a vote was refused to `node`. The event's sentence includes the reason.
+/// Returns the latest event in which a vote was refused to `node`. The event's sentence includes
+/// the reason.
 fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<&'a Event> {
     past.find(|event| match &event.kind {
         EventKind::Consensus { note } => {
@@ -282,7 +293,8 @@ fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Op
     })
 }
 
-/// Returns the other nodes whose votes `node` has counted since it became a candidate, in order of arrival.
+/// Returns the other nodes whose votes `node` has counted since it became a candidate, in order of
+/// arrival.
 fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
     let mut voters = Vec::new();
     for event in past.filter(|event| event.site == Site::Control(node)) {
@@ -299,14 +311,16 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<Repl
     voters
 }
 
-/// Returns the time from the last message that `node` received from a leader until it first became a candidate.
+/// Returns the time from the last message that `node` received from a leader until it first became
+/// a candidate.
 fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
     const FROM_LEADERS: [MessageKind; 3] =
         [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
     let mut campaign_start = None;
     for event in past.filter(|event| event.site == Site::Control(node)) {
         match (&event.kind, event.kind.milestone()) {
-            // A heartbeat without new information produces no consensus note, only a delivery event.
+            // A heartbeat without new information produces no consensus note, only a delivery
+            // event.
             (EventKind::MessageDelivered { what: message, .. }, _)
                 if FROM_LEADERS.contains(message) =>
             {

@@ -28,7 +28,8 @@ pub fn decision_reason(kind: &EventKind) -> Option<DecisionReason> {
     }
 }
 
-/// Explains the decision in event `seq` in two lines: the result, and the rule with the scores that it compared.
+/// Explains the decision in event `seq` in two lines: the result, and the rule with the scores that
+/// it compared.
 pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String, String)> {
     let session = frame.session();
     let event = session.trace().get(seq)?;
@@ -98,7 +99,8 @@ impl ScoreKind {
 }
 
 impl RuleText {
-    /// Describes the policy at `index` in family `F`. `script_label` names the scores if the policy is a script.
+    /// Describes the policy at `index` in family `F`. `script_label` names the scores if the policy
+    /// is a script.
     fn from_policy<F: Family>(lang: Lang, index: u8, script_label: Text) -> Option<Self> {
         let entry = F::entry_at(index.into())?;
         let score_kind = if entry.key == script::KEY {
@@ -164,7 +166,8 @@ pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
     }
 }
 
-/// Returns a suffix for a rule's name that gives the number of candidates, or an empty string if there were none.
+/// Returns a suffix for a rule's name that gives the number of candidates, or an empty string if
+/// there were none.
 pub fn among_text(lang: Lang, candidate_count: u32) -> String {
     let text = match candidate_count {
         0 => return String::new(),

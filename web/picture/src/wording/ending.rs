@@ -1,6 +1,8 @@
 //! The caption that summarises a finished run.
 //!
-//! Rare findings come first, because they are most likely the point of the scenario: a safety violation, stuck work, stale reads, healing actions, containers, elections. The outcome of the tasks is always included.
+//! Rare findings come first, because they are most likely the point of the scenario: a safety
+//! violation, stuck work, stale reads, healing actions, containers, elections. The outcome of the
+//! tasks is always included.
 
 use super::StageCaption;
 use super::status::{leadership, violation};
@@ -17,7 +19,8 @@ const FINDINGS_MAX: usize = 2;
 
 /// Returns the caption for the end of a run.
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
-    // The session's progress describes only the shown branch. Other frames share the session but have their own views.
+    // The session's progress describes only the shown branch. Other frames share the session but
+    // have their own views.
     let unfinished = (frame.side == StageSide::Shown)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
@@ -102,7 +105,8 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     found
 }
 
-/// Describes how many containers are ready or, if all were stopped, how long the slowest service took to become ready.
+/// Describes how many containers are ready or, if all were stopped, how long the slowest service
+/// took to become ready.
 fn containers(view: &View, lang: Lang) -> Option<String> {
     let tally = &view.container_tally;
     let ready =
@@ -129,7 +133,8 @@ fn elections(frame: &Frame, lang: Lang) -> String {
     join_sentences(lang, &[leadership(frame, lang), history])
 }
 
-/// Describes the outcome of the tasks, or returns `None` if none arrived. `cancelled` is subtracted because the tally counts those tasks as rejected.
+/// Describes the outcome of the tasks, or returns `None` if none arrived. `cancelled` is subtracted
+/// because the tally counts those tasks as rejected.
 fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
     let tally = &view.tally;
     let metrics = &view.metrics;

@@ -178,7 +178,8 @@ fn part_text(part: Part) -> Text {
     }
 }
 
-/// Returns the status caption of a run with clients or standby nodes, shown when there is no recent notable event.
+/// Returns the status caption of a run with clients or standby nodes, shown when there is no recent
+/// notable event.
 pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let Some(metrics) = frame.view.metrics.clients() else {
         let up = frame.view.metrics.availability()?.up;

@@ -40,7 +40,8 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
         .fill(text, &[&name, &vocabulary.term_label(violation.term), &violation.index.to_string()])
 }
 
-/// Returns a sentence for each way in which a disk broke the protocol's assumption that durable writes are kept and read back intact.
+/// Returns a sentence for each way in which a disk broke the protocol's assumption that durable
+/// writes are kept and read back intact.
 pub fn broken_assumptions(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes_with_lost_writes = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
     let describe = |node: &ControlView| {

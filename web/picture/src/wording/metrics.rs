@@ -63,7 +63,8 @@ pub const BATCH: [(&str, Text); 7] = [
 ];
 /// The key of the mean turnaround time, on which a comparison's verdict is based.
 pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
-/// The key of the number of tasks now waiting. The core's table lacks it, because that table covers only whole runs.
+/// The key of the number of tasks now waiting. The core's table lacks it, because that table covers
+/// only whole runs.
 const WAITING: &str = "waiting";
 
 /// Returns the label of the metric with this `key`, or `None` if comparisons do not show it.

@@ -190,7 +190,8 @@ fn members(frame: &Frame, membership: &Membership) -> String {
     }
 }
 
-/// Returns the literature reference for the rule behind `decision`, or an empty string if there is none.
+/// Returns the literature reference for the rule behind `decision`, or an empty string if there is
+/// none.
 pub fn citation(decision: &Why) -> &'static str {
     match decision {
         Why::BecameFollower { reason: FollowReason::QuorumSilent, .. }

@@ -1,6 +1,7 @@
 //! Status sentences that are derived only from the current view.
 //!
-//! An event stays in the caption for a while, during which the state may change. A status sentence cannot be out of date, so the caption uses it as a fallback.
+//! An event stays in the caption for a while, during which the state may change. A status sentence
+//! cannot be out of date, so the caption uses it as a fallback.
 
 use super::vocabulary::Vocabulary;
 use super::{describe_violation, fill_text, invariant_text};
@@ -10,7 +11,8 @@ use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
 use switchyard::view::{ControlView, Health, View};
 
-/// Returns the leader if it is running, is not stale, and either reaches a majority or leads by lease.
+/// Returns the leader if it is running, is not stale, and either reaches a majority or leads by
+/// lease.
 pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
     let has_support = |leader| reaches_majority(&frame.view, leader) || is_leased(&frame.view);
     frame.leader().filter(|leader| is_awake(leader) && !leader.stale && has_support(leader))
@@ -75,7 +77,8 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
     })
 }
 
-/// Describes the violated safety property and how it was violated, or returns `None` if there is no violation.
+/// Describes the violated safety property and how it was violated, or returns `None` if there is no
+/// violation.
 pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
     let property =

@@ -1,6 +1,8 @@
 //! Adapts the page's sentences to the terminology of the running consensus protocol.
 //!
-//! The string catalogue uses Raft's "term" and its four roles. A protocol with [`Details`](switchyard::consensus::Details) has its own word for a leadership period (such as "ballot" or "epoch"), its own role names and its own sentences for decisions.
+//! The string catalogue uses Raft's "term" and its four roles. A protocol with
+//! [`Details`](switchyard::consensus::Details) has its own word for a leadership period (such as
+//! "ballot" or "epoch"), its own role names and its own sentences for decisions.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text, fill_template, phrase, reason_sentence};
@@ -62,7 +64,8 @@ impl Vocabulary {
         self.fill(text, &[])
     }
 
-    /// Fills a template like [`Lang::fill`], using the protocol's word for "term". The `values` are not reworded.
+    /// Fills a template like [`Lang::fill`], using the protocol's word for "term". The `values` are
+    /// not reworded.
     pub fn fill(self, text: Text, values: &[&str]) -> String {
         fill_template(&self.reword(self.lang.translate(text)), values)
     }
@@ -113,7 +116,8 @@ pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     }
 }
 
-/// Describes the decision in `note`, made by the control node `node`, and its reason, without a full stop.
+/// Describes the decision in `note`, made by the control node `node`, and its reason, without a
+/// full stop.
 pub fn reason(frame: &Frame, lang: Lang, node: ReplicaId, note: &AnyNote) -> String {
     let template =
         frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));

@@ -1,6 +1,7 @@
 //! Questions about a Kubernetes cluster, and their answers.
 //!
-//! Unlike other jobs, these leave state in the worker: the loaded cluster. The page asks one question at a time.
+//! Unlike other jobs, these leave state in the worker: the loaded cluster. The page asks one
+//! question at a time.
 
 use serde::{Deserialize, Serialize};
 use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, Repack, WhatIf};

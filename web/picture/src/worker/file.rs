@@ -1,6 +1,7 @@
 //! The encoding in which the background worker sends a parsed file to the page.
 //!
-//! The page already includes the core's scenario parser, but that accepts at most 10 MB. Explicitly listed tasks, of which a log may have millions, are therefore sent separately from the scenario.
+//! The page already includes the core's scenario parser, but that accepts at most 10 MB. Explicitly
+//! listed tasks, of which a log may have millions, are therefore sent separately from the scenario.
 
 use crate::library::{Contents, OpenError, OpenResult};
 use serde::{Deserialize, Serialize};

@@ -6,7 +6,8 @@ use mdbook_driver::book::{BookItem, Chapter};
 /// The link to the single-page print version.
 pub const PRINT_LINK: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
 
-/// Returns the chapters as an HTML list of links. Only the branch that contains the current page, `file`, lists its subchapters.
+/// Returns the chapters as an HTML list of links. Only the branch that contains the current page,
+/// `file`, lists its subchapters.
 pub fn list(items: &[BookItem], file: &str) -> String {
     let chapter_item = |chapter: &Chapter| {
         let href = address(chapter);

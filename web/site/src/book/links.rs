@@ -1,12 +1,15 @@
-//! Rewrites Markdown links for the site. In the sources they point to repository files, so that they work in a clone.
+//! Rewrites Markdown links for the site. In the sources they point to repository files, so that
+//! they work in a clone.
 //!
-//! A chapter's URL is derived from its file. For any other page, the link's title gives the path from the site root: `[playground](../../site.md "play/")`.
+//! A chapter's URL is derived from its file. For any other page, the link's title gives the path
+//! from the site root: `[playground](../../site.md "play/")`.
 
 use super::{BOOKS, Book};
 use mdbook_markdown::pulldown_cmark::{Event, LinkType, Tag};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
-/// Returns the `markdown` of a chapter with its links rewritten for the site. mdBook then turns `.md` into `.html`.
+/// Returns the `markdown` of a chapter with its links rewritten for the site. mdBook then turns
+/// `.md` into `.html`.
 pub fn to_site(book: &Book, markdown: &str) -> String {
     let mut out = String::new();
     let mut copied = 0;
@@ -39,7 +42,8 @@ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
     Some(format!("{}/{rest}", other.section.folder()))
 }
 
-/// Makes `address` relative to the pages of `book`. Links within the book keep the reader's language, since even an English-only chapter has a page in both.
+/// Makes `address` relative to the pages of `book`. Links within the book keep the reader's
+/// language, since even an English-only chapter has a page in both.
 fn relative(book: &Book, address: &str) -> String {
     let path_in_book = address.strip_prefix(book.section.folder());
     let page =

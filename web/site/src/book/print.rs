@@ -2,7 +2,9 @@
 
 use crate::learn::figure;
 
-/// Returns `page` prepared for print. Each figure keeps only the wide image of its first variant, since variants cannot be switched on paper. Playground links are removed, as they are the largest part of a page.
+/// Returns `page` prepared for print. Each figure keeps only the wide image of its first variant,
+/// since variants cannot be switched on paper. Playground links are removed, as they are the
+/// largest part of a page.
 pub fn page(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");
@@ -25,7 +27,9 @@ pub fn page(page: &str) -> String {
     })
 }
 
-/// Removes the `scenario` attribute of each figure. The link below the figure has the same encoded run, and the page's script copies it to the element. Encoded runs compress worse than anything else on a page.
+/// Removes the `scenario` attribute of each figure. The link below the figure has the same encoded
+/// run, and the page's script copies it to the element. Encoded runs compress worse than anything
+/// else on a page.
 pub fn dedup_run_links(page: &str) -> String {
     const ELEMENT: &str = "<switchyard-figure";
     let opening = format!("{ELEMENT} scenario=\"");

@@ -1,6 +1,9 @@
 //! Extracts the text of every section of a book for the site search.
 //!
-//! `static/header/search.js` loads this data when the search opens and matches the query as it is typed. There is no inverted index: a language's text is about 100 kB compressed, and substring search needs no word segmentation, which mdBook lacks for Chinese (rust-lang/mdBook issues 1081 and 2393).
+//! `static/header/search.js` loads this data when the search opens and matches the query as it is
+//! typed. There is no inverted index: a language's text is about 100 kB compressed, and substring
+//! search needs no word segmentation, which mdBook lacks for Chinese (rust-lang/mdBook issues 1081
+//! and 2393).
 
 use serde::Serialize;
 

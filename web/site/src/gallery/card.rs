@@ -116,7 +116,8 @@ impl Card {
         format!("{}/#{}", self.section.folder(), self.key)
     }
 
-    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The image has no alt text, since it adds nothing to the headline.
+    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The
+    /// image has no alt text, since it adds nothing to the headline.
     pub fn html(&self, thumbnails: &str) -> String {
         let link =
             |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escaped(label));

@@ -1,4 +1,5 @@
-//! The headlines that the playground shows for built-in scenarios while its wasm module loads. `static/loader/waiting.js` reads them.
+//! The headlines that the playground shows for built-in scenarios while its wasm module loads.
+//! `static/loader/waiting.js` reads them.
 
 use anyhow::{Context as _, Error, Result};
 use std::collections::BTreeMap;
@@ -8,7 +9,8 @@ use switchyard::world::World;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
-/// Returns each scenario's headline by key, followed by the main button's label if that button crashes the leader.
+/// Returns each scenario's headline by key, followed by the main button's label if that button
+/// crashes the leader.
 pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
     let entry = |key: &'static str| {
         let scenario =

@@ -41,7 +41,9 @@ impl RelatedPages {
         Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), defaults })
     }
 
-    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers the lesson that runs the scenario most often, then one that uses the policy, then one with the same kind of picture.
+    /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers
+    /// the lesson that runs the scenario most often, then one that uses the policy, then one with
+    /// the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::scenario(key).context("a built-in scenario")?;
         let policy = self.policy(key, &scenario)?;
@@ -58,7 +60,8 @@ impl RelatedPages {
             topic.map(|(other, _)| lesson.run_count(other)).sum()
         };
         let lesson = best_lesson(&|lesson| lesson.run_count(key)).or_else(|| {
-            // A lesson may use the policy only incidentally, as the Two Generals lesson uses retries.
+            // A lesson may use the policy only incidentally, as the Two Generals lesson uses
+            // retries.
             let first = self.lessons.using_policy(policy?).next()?;
             best_lesson(&topic_run_count).filter(|_| topic_run_count(first) == 0).or(Some(first))
         });
@@ -93,7 +96,9 @@ impl RelatedPages {
             .collect()
     }
 
-    /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose reference page demonstrates this scenario, then the first in the families relevant to its picture. A default policy counts only if the picture illustrates that very decision.
+    /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose
+    /// reference page demonstrates this scenario, then the first in the families relevant to its
+    /// picture. A default policy counts only if the picture illustrates that very decision.
     fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
         let (families, default): (&[&str], _) = match PictureKind::from_scenario(scenario) {
             PictureKind::Queue => (&["predict", "queue"], "queue"),

@@ -1,4 +1,5 @@
-//! Thumbnails for every scenario and experiment in each language: a picture of a representative time, as an SVG file that follows the colour theme.
+//! Thumbnails for every scenario and experiment in each language: a picture of a representative
+//! time, as an SVG file that follows the colour theme.
 
 use crate::reference::busy_time::busy_time;
 use crate::{LANGUAGES, book};
@@ -59,7 +60,8 @@ pub fn write_all(out: &Path) -> Result<()> {
     })
 }
 
-/// Returns a `<style>` element with the colour variables of both themes. An image does not inherit the page's variables, but its media query follows the page's colour scheme.
+/// Returns a `<style>` element with the colour variables of both themes. An image does not inherit
+/// the page's variables, but its media query follows the page's colour scheme.
 fn style() -> Result<String> {
     let tokens = book::read_static("styles/tokens.css")?;
     let colours = |selector: &str| {
@@ -80,7 +82,8 @@ fn style() -> Result<String> {
     ))
 }
 
-/// Fits `svg` to a 3:2 aspect ratio, centring a shorter picture and cutting the bottom off a taller one.
+/// Fits `svg` to a 3:2 aspect ratio, centring a shorter picture and cutting the bottom off a taller
+/// one.
 fn crop(svg: &str, style: &str) -> Option<String> {
     let (width, height) = svg.split_once("viewBox=\"0 0 ")?.1.split_once('"')?.0.split_once(' ')?;
     let width: f64 = width.parse().ok()?;

@@ -6,7 +6,8 @@ use anyhow::Result;
 use switchyard::exercise::{Assignment, CODE_EXERCISES};
 use switchyard_picture::text::Lang;
 
-/// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that Markdown leaves it unchanged.
+/// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that
+/// Markdown leaves it unchanged.
 pub fn form(lang: Lang) -> Result<String> {
     let translate = |english, chinese| lang.pick(english, chinese);
     let lessons = read_chapters(learn::BOOK.source_folder, lang)?;

@@ -13,17 +13,20 @@ use switchyard_picture::text::Lang;
 /// The tag name of the figure element.
 pub const FIGURE: &str = "switchyard-figure";
 
-/// A function that renders an element as HTML. The `&str` is an ID that distinguishes the figure's controls from those of other figures.
+/// A function that renders an element as HTML. The `&str` is an ID that distinguishes the figure's
+/// controls from those of other figures.
 type Writer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
-/// The figure tags and their renderers. [`FIGURE`] comes first, because the others may emit that tag.
+/// The figure tags and their renderers. [`FIGURE`] comes first, because the others may emit that
+/// tag.
 pub const FIGURES: &[(&str, Writer)] = &[
     (FIGURE, figure::html),
     (curve::ELEMENT, |element, _, runs, lang| curve::html(element, runs, lang)),
     (history::ELEMENT, |element, figure_id, _, lang| history::html(element, figure_id, lang)),
 ];
 
-/// Returns `markdown` with its figures, questions, exercises and measured values expanded. `key` is the chapter's file name without its extension.
+/// Returns `markdown` with its figures, questions, exercises and measured values expanded. `key` is
+/// the chapter's file name without its extension.
 ///
 /// # Errors
 /// Returns an error if any part cannot be parsed or rendered.
@@ -59,12 +62,14 @@ pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<
         .fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
 }
 
-/// Returns the placeholder for masked code snippet `number`. It uses private-use characters, which no chapter contains.
+/// Returns the placeholder for masked code snippet `number`. It uses private-use characters, which
+/// no chapter contains.
 fn placeholder(number: usize) -> String {
     format!("\u{e000}{number}\u{e001}")
 }
 
-/// Replaces code samples with placeholders, so that markup examples are not expanded. Returns the masked text and the snippets.
+/// Replaces code samples with placeholders, so that markup examples are not expanded. Returns the
+/// masked text and the snippets.
 fn mask_code(text: &str) -> (String, Vec<String>) {
     let mut snippets = Vec::new();
     let mut hide = |code: String| {

@@ -1,8 +1,10 @@
 //! Charts that compare simulation results (dots) with formulas (lines).
 //!
-//! `<curve-figure scenario="single-queue" knob="PATH" values="a | b" x="0.5 | 0.8" y="all.turnaround.mean" formula="1/(1-x)"
-//! names="measured | M/M/1" x-label="Load" x-format="%" y-label="Seconds">Caption.</curve-figure>` runs the scenario for each
-//! value, and for each setting in `lines`. With `knob="@"` the values are simulated times. Formulas alone are drawn over `range`.
+//! `<curve-figure scenario="single-queue" knob="PATH" values="a | b" x="0.5 | 0.8"
+//! y="all.turnaround.mean" formula="1/(1-x)" names="measured | M/M/1" x-label="Load" x-format="%"
+//! y-label="Seconds">Caption.</curve-figure>` runs the scenario for each value, and for each
+//! setting in `lines`. With `knob="@"` the values are simulated times. Formulas alone are drawn
+//! over `range`.
 
 mod chart;
 

@@ -85,7 +85,8 @@ pub fn replace_blocks(
     Ok(out)
 }
 
-/// Parses the attributes up to `>` and the content after it. Values have no escapes, since chapters are trusted input.
+/// Parses the attributes up to `>` and the content after it. Values have no escapes, since chapters
+/// are trusted input.
 fn parse_element(text: &str) -> Result<Element<'_>> {
     let mut attributes = Vec::new();
     let mut rest = text.trim_start();

@@ -1,4 +1,5 @@
-//! Exercises in chapters. The task and goals from the exercise's file are shown until the reader starts the interactive figure.
+//! Exercises in chapters. The task and goals from the exercise's file are shown until the reader
+//! starts the interactive figure.
 
 use super::element::escaped;
 use super::labels::UiText;
@@ -28,7 +29,8 @@ fn assignment(key: &str) -> Result<Assignment> {
 /// Replays the exercise of a lesson with its scripted solution, and with no input.
 ///
 /// # Errors
-/// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing does.
+/// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing
+/// does.
 pub fn check(key: &str) -> Result<()> {
     if super::history::puzzle::is_puzzle(key) {
         return super::history::puzzle::check(key);
@@ -82,7 +84,8 @@ impl ExerciseSpec {
     }
 }
 
-/// Returns an exercise's HTML section: a figure that shows `task` until started, a link to `page`, and a slot for the completion code.
+/// Returns an exercise's HTML section: a figure that shows `task` until started, a link to `page`,
+/// and a slot for the completion code.
 pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang: Lang) -> String {
     format!(
         "<section class=\"exercise\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p>\

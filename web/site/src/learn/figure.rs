@@ -1,8 +1,15 @@
-//! Figures: static images (stills) of a scenario at a given time, one for each value of a parameter (the knob).
+//! Figures: static images (stills) of a scenario at a given time, one for each value of a parameter
+//! (the knob).
 //!
-//! `<switchyard-figure scenario="sixteen-queues" at="30s" views="stage" knob="policies.balance" values="random | round_robin" show="all.turnaround.mean s">Caption.</switchyard-figure>` becomes one still per value, selected by radio buttons. This works without JavaScript; with it, the element becomes interactive. Every still links to the same run and time in the playground.
+//! `<switchyard-figure scenario="sixteen-queues" at="30s" views="stage" knob="policies.balance"
+//! values="random | round_robin" show="all.turnaround.mean s">Caption.</switchyard-figure>` becomes
+//! one still per value, selected by radio buttons. This works without JavaScript; with it, the
+//! element becomes interactive. Every still links to the same run and time in the playground.
 //!
-//! `show` lists metrics measured at the end of the run, and `labels` gives their labels. `names` overrides the display names of the values. `from` makes the interactive figure play from that time to the still's. `slider` makes the page's script show the values as a slider. `steps` and `says` make the buttons select times in a single run, each with a caption.
+//! `show` lists metrics measured at the end of the run, and `labels` gives their labels. `names`
+//! overrides the display names of the values. `from` makes the interactive figure play from that
+//! time to the still's. `slider` makes the page's script show the values as a slider. `steps` and
+//! `says` make the buttons select times in a single run, each with a caption.
 
 use super::element::{Element, escaped};
 use super::funnel;
@@ -26,7 +33,8 @@ const ATTRIBUTES: [&str; 15] = [
     "scenario", "from", "slider", "at", "views", "set", "knob", "values", "names", "label", "show",
     "labels", "width", "steps", "says",
 ];
-/// Maximum number of values of a knob, limited by the variants that the style sheet can switch between.
+/// Maximum number of values of a knob, limited by the variants that the style sheet can switch
+/// between.
 pub const VALUES_MAX: usize = 6;
 /// Number of events listed in a transcript.
 const TRANSCRIPT_EVENTS: usize = 6;
@@ -40,7 +48,8 @@ pub const PHONE_WIDTH: u32 = 380;
 /// Wall-clock duration of playback from a figure's `from` time, in microseconds.
 const PLAYBACK_US: u64 = 12_000_000;
 
-/// Renders each of `views` at time `at`, once at `wide_width` pixels and once for narrow screens. Each image contains its own text description.
+/// Renders each of `views` at time `at`, once at `wide_width` pixels and once for narrow screens.
+/// Each image contains its own text description.
 ///
 /// # Errors
 /// Returns an error if a view is unknown.
@@ -84,13 +93,15 @@ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
         .replace('\n', " ")
 }
 
-/// Converts view names to those of the interactive figure, which shows the stage and one panel. The funnel is omitted, as it is displayed separately.
+/// Converts view names to those of the interactive figure, which shows the stage and one panel. The
+/// funnel is omitted, as it is displayed separately.
 pub(super) fn live_views(views: &str) -> String {
     let views = views.split_whitespace().filter(|view| *view != "funnel");
     views.map(|view| if view == "charts" { "metrics" } else { view }).collect::<Vec<_>>().join(" ")
 }
 
-/// Renders the figure as HTML. `figure_id` distinguishes its radio buttons from those of other figures.
+/// Renders the figure as HTML. `figure_id` distinguishes its radio buttons from those of other
+/// figures.
 ///
 /// # Errors
 /// Returns an error if an attribute is invalid or a run fails.

@@ -1,4 +1,5 @@
-//! Converts LaTeX between dollar signs to MathML, which browsers and screen readers support without JavaScript.
+//! Converts LaTeX between dollar signs to MathML, which browsers and screen readers support without
+//! JavaScript.
 
 use anyhow::{Context as _, Result, anyhow};
 use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
@@ -73,7 +74,8 @@ pub fn replace(
     Ok(out + rest)
 }
 
-/// Escapes the characters that Markdown would interpret. Also renames `style`, which the content security policy forbids, to `data-style`, from which the style sheet reads the alignment.
+/// Escapes the characters that Markdown would interpret. Also renames `style`, which the content
+/// security policy forbids, to `data-style`, from which the style sheet reads the alignment.
 fn escape_mathml(mathml: &str) -> String {
     let escape = |c: char| match c {
         '*' | '_' | '[' | ']' | '\\' | '|' | '`' | '~' | '{' | '}' => {

@@ -1,4 +1,5 @@
-//! Shows the latest placement decision as a funnel: the nodes remaining after each filter, the reasons for rejections, and the scores of the rest.
+//! Shows the latest placement decision as a funnel: the nodes remaining after each filter, the
+//! reasons for rejections, and the scores of the rest.
 
 use super::element::escaped;
 use switchyard::kube::Outcome;

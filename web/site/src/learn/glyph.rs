@@ -1,13 +1,15 @@
 //! Inline versions of the figures' symbols for use in prose, written as `{{glyph leader}}`.
 //!
-//! The shapes match the simulator's stage and its legend. The classes in `book.css` give them the same colour variables.
+//! The shapes match the simulator's stage and its legend. The classes in `book.css` give them the
+//! same colour variables.
 
 use anyhow::{Result, bail};
 
 /// A crown, in a box of 80 by 80 as on the stage.
 const CROWN: &str = "<path class=\"g-node\" d=\"M8 66l6-40 16 16 10-26 10 26 16-16 6 40z\"/>";
 
-/// Returns the symbol `name` as inline SVG. It is hidden from screen readers, because the adjacent text names it.
+/// Returns the symbol `name` as inline SVG. It is hidden from screen readers, because the adjacent
+/// text names it.
 ///
 /// # Errors
 /// Returns an error if there is no such symbol.

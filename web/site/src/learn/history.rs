@@ -1,8 +1,10 @@
-//! Figures of the laboratory: a history as bars, or a run as a space-time diagram, with the checker's verdict.
+//! Figures of the laboratory: a history as bars, or a run as a space-time diagram, with the
+//! checker's verdict.
 //!
-//! `<history-figure history="stale" consistency="linearizable | sequential" holds="no | yes" label="Model" names="a | b">
-//! Caption.</history-figure>` draws a case once for each name, or once where there are none. `history`, `values`, `consistency`
-//! and `holds` have one value for all names, or one for each. `holds` lists the claims that the prose relies on: a case that violates
+//! `<history-figure history="stale" consistency="linearizable | sequential" holds="no | yes"
+//! label="Model" names="a | b"> Caption.</history-figure>` draws a case once for each name, or once
+//! where there are none. `history`, `values`, `consistency` and `holds` have one value for all
+//! names, or one for each. `holds` lists the claims that the prose relies on: a case that violates
 //! one stops the build. `view="messages"` draws the messages of a store, and with `steps="yes"` the
 //! page's script steps through the picture.
 
@@ -24,7 +26,8 @@ pub const ELEMENT: &str = "history-figure";
 const ATTRIBUTES: [&str; 8] =
     ["history", "values", "consistency", "holds", "view", "steps", "label", "names"];
 
-/// Renders the figure as HTML. `figure_id` distinguishes its radio buttons from those of other figures.
+/// Renders the figure as HTML. `figure_id` distinguishes its radio buttons from those of other
+/// figures.
 ///
 /// # Errors
 /// Returns an error if an attribute is invalid or a claim in `holds` is false.
@@ -55,7 +58,8 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
             ["history", "values", "consistency", "view"].map(value);
         let case = Case::open(Source { history, values, consistency, view })?;
         case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
-        // A figure with steps stays static, because the interactive one would replace the picture being stepped through.
+        // A figure with steps stays static, because the interactive one would replace the picture
+        // being stepped through.
         stills += &format!(
             "<div class=\"variant v{number}\"{steps}>{}</div>",
             variant(&case, steps.is_empty(), lang)

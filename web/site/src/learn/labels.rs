@@ -1,4 +1,5 @@
-//! The translated labels of figures, questions and exercises, and the display names of parameter values.
+//! The translated labels of figures, questions and exercises, and the display names of parameter
+//! values.
 
 use super::marker::format_value;
 use super::runs::parse_time;

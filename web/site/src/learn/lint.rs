@@ -1,4 +1,5 @@
-//! Checks that a lesson has the required structure in both languages. Used by `switchyard-site lesson KEY` and the tests.
+//! Checks that a lesson has the required structure in both languages. Used by
+//! `switchyard-site lesson KEY` and the tests.
 
 use super::chapter::FIGURES;
 use super::element::{replace, replace_blocks};
@@ -17,7 +18,8 @@ const PICTURE: &str = "\u{e002}";
 const TRANSLATED: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
 /// The largest integer allowed in prose without a `{{...}}` marker.
 const COUNT_MAX: u32 = 20;
-/// The number by which China's graduate entrance exam in computer science is known. It needs no marker.
+/// The number by which China's graduate entrance exam in computer science is known. It needs no
+/// marker.
 const EXAM_NUMBER: u32 = 408;
 /// Unit suffixes that make a number a quantity, which always needs a marker.
 const UNITS: [&str; 14] = [
@@ -85,7 +87,8 @@ pub fn problems(key: &str) -> Result<Vec<String>> {
 
 /// The parsed structure of a lesson.
 struct Parts {
-    /// The language-independent parts of figures, questions and markers, which both translations must share.
+    /// The language-independent parts of figures, questions and markers, which both translations
+    /// must share.
     shared: Vec<String>,
     figures: usize,
     /// Number of figures with a control that changes a metric or a verdict.
@@ -254,7 +257,8 @@ fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
         .filter_map(move |between| between.split("\n\n").map(str::trim).filter(is_paragraph).nth(2))
 }
 
-/// Returns the first number in `line` that needs a marker. Small counts, the exam number 408, and digits in names, code, tags or URLs are exempt.
+/// Returns the first number in `line` that needs a marker. Small counts, the exam number 408, and
+/// digits in names, code, tags or URLs are exempt.
 pub fn unmarked_number(line: &str) -> Option<String> {
     let mut line: String = line.split('`').step_by(2).collect();
     for (open, close) in [("<", '>'), ("](", ')')] {

@@ -1,4 +1,5 @@
-//! Expands `{{...}}` markers, which insert computed numbers into prose and assert claims about them. `FIGURE` below is the name of a metric.
+//! Expands `{{...}}` markers, which insert computed numbers into prose and assert claims about
+//! them. `FIGURE` below is the name of a metric.
 //!
 //! | Marker | Becomes |
 //! | --- | --- |
@@ -9,7 +10,9 @@
 //! | `{{check A < B}}` | nothing, when it holds; `~` is equality within 10 % |
 //! | `{{ink COLOUR WORDS}}`, `{{glyph NAME}}` | text in one of the pictures' colours; one of their symbols |
 //!
-//! `RUN` is a scenario name, optional overrides in parentheses, and an optional time after `@`: `queues(policies.queue=sjf)@12s`. The formats are `s` (a duration), `%` and `.1%`, `n` (a count), `x` (a factor) and `.1` to `.3` (decimal places).
+//! `RUN` is a scenario name, optional overrides in parentheses, and an optional time after `@`:
+//! `queues(policies.queue=sjf)@12s`. The formats are `s` (a duration), `%` and `.1%`, `n` (a
+//! count), `x` (a factor) and `.1` to `.3` (decimal places).
 
 use super::runs::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
@@ -54,7 +57,8 @@ pub fn strip(text: &str) -> String {
     text.split("{{").map(strip_part).collect()
 }
 
-/// Splits the text after `{{` into the marker and the rest. Overrides in the marker may contain balanced braces.
+/// Splits the text after `{{` into the marker and the rest. Overrides in the marker may contain
+/// balanced braces.
 fn split_marker(text: &str) -> Option<(&str, &str)> {
     let is_balanced = |marker: &str| marker.matches('{').count() == marker.matches('}').count();
     let mut ends = text.match_indices('}').map(|(index, _)| index);
@@ -240,7 +244,8 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     })
 }
 
-/// Formats a duration given in seconds. Below 1,000 s it is not converted to minutes, as in the pictures, so that values are easy to compare.
+/// Formats a duration given in seconds. Below 1,000 s it is not converted to minutes, as in the
+/// pictures, so that values are easy to compare.
 fn format_duration(value: f64) -> String {
     if (60.0..1_000.0).contains(&value) {
         format!("{} s", format_decimal(value, 0))

@@ -1,8 +1,14 @@
-//! Prediction questions: a run is paused, the reader predicts the outcome, and the run then continues to reveal it.
+//! Prediction questions: a run is paused, the reader predicts the outcome, and the run then
+//! continues to reveal it.
 //!
-//! A question's figure starts as a static image. Its link holds a condition that stops the run at the answer, and a watchable playback speed. `book.js` activates the figure when the reader asks to see the answer.
+//! A question's figure starts as a static image. Its link holds a condition that stops the run at
+//! the answer, and a watchable playback speed. `book.js` activates the figure when the reader asks
+//! to see the answer.
 //!
-//! Answers are computed rather than written down. Either each choice has a condition, and the first to become true after the pause is correct; or each choice overrides a setting, and the one whose run minimises or maximises a metric is correct. The explanation is derived from the causal chain in the trace.
+//! Answers are computed rather than written down. Either each choice has a condition, and the first
+//! to become true after the pause is correct; or each choice overrides a setting, and the one whose
+//! run minimises or maximises a metric is correct. The explanation is derived from the causal chain
+//! in the trace.
 
 use super::element::escaped;
 use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
@@ -33,7 +39,8 @@ use switchyard_picture::wording::decision::{brief_explanation, decision_reason};
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
-    /// The question's ID within the lesson, under which a guess is stored. Change it whenever the choices change.
+    /// The question's ID within the lesson, under which a guess is stored. Change it whenever the
+    /// choices change.
     pub id: String,
     /// The scenario that is run.
     pub scenario: String,
@@ -83,7 +90,8 @@ pub struct Solution {
     pub correct_index: usize,
     /// The evidence for the answer, as HTML.
     pub reasons: String,
-    /// The time at which the answer's condition became true, or `None` if the question compares runs.
+    /// The time at which the answer's condition became true, or `None` if the question compares
+    /// runs.
     pub at: Option<Time>,
 }
 
@@ -110,7 +118,8 @@ impl Question {
     /// Determines the correct answer by running the scenario.
     ///
     /// # Errors
-    /// Returns an error if no choice wins, a choice is already true when the question is asked, or another seed gives a different or too close result.
+    /// Returns an error if no choice wins, a choice is already true when the question is asked, or
+    /// another seed gives a different or too close result.
     pub fn solve(&self, runs: &RunCache, lang: Lang) -> Result<Solution> {
         let objective = match (self.minimised.as_str(), self.maximised.as_str()) {
             ("", "") => None,
@@ -147,7 +156,8 @@ impl Question {
         Ok(RunSpec { scenario: self.scenario.clone(), overrides, at: None })
     }
 
-    /// Runs from the question's time until a choice becomes true. Returns the stopped session and the condition that was hit.
+    /// Runs from the question's time until a choice becomes true. Returns the stopped session and
+    /// the condition that was hit.
     fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
         let config = runs.config(&self.run("")?)?;
         let claims =
@@ -317,7 +327,8 @@ fn is_bookkeeping(kind: &EventKind) -> bool {
     }
 }
 
-/// Returns the button that reveals the text after a question. The page's script shows it while that text is collapsed.
+/// Returns the button that reveals the text after a question. The page's script shows it while that
+/// text is collapsed.
 pub(super) fn skip_button(lang: Lang) -> String {
     format!(
         "<button type=\"button\" class=\"skip-question\" hidden>{}</button>",

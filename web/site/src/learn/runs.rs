@@ -30,7 +30,8 @@ pub struct RunCache {
 }
 
 impl RunCache {
-    /// Creates a cache that looks for scenarios in `folder` and then among the built-in ones. Also enables scripted policies.
+    /// Creates a cache that looks for scenarios in `folder` and then among the built-in ones. Also
+    /// enables scripted policies.
     pub fn new(folder: PathBuf) -> Self {
         switchyard::script::install();
         Self { folder, worlds: RefCell::default() }
@@ -66,7 +67,8 @@ impl RunCache {
     /// Returns the scenario of `run`, for a page of the policy reference.
     ///
     /// # Errors
-    /// Returns an error if [`Self::config`] fails, or the configuration uses newer keys that `Scenario` cannot hold.
+    /// Returns an error if [`Self::config`] fails, or the configuration uses newer keys that
+    /// `Scenario` cannot hold.
     pub fn scenario(&self, run: &RunSpec) -> Result<Scenario> {
         self.config(run)?
             .as_scenario()

@@ -1,4 +1,5 @@
-//! An example for each field, taken from a scenario that runs: a built-in one, or one of `static/manual/scenarios`.
+//! An example for each field, taken from a scenario that runs: a built-in one, or one of
+//! `static/manual/scenarios`.
 
 use super::schema::{ROOT, alternatives, definition, reference};
 use crate::book::read_static;
@@ -10,7 +11,8 @@ use switchyard::builtin;
 use switchyard::link::RunLink;
 use switchyard::scenario::{RunConfig, from_text, to_inline_yaml};
 
-/// Length in bytes up to which a value fits on one line. Among such values, the one from the shortest scenario is preferred.
+/// Length in bytes up to which a value fits on one line. Among such values, the one from the
+/// shortest scenario is preferred.
 const LINE_LENGTH: usize = 60;
 
 /// A field's value in a scenario.
@@ -22,7 +24,8 @@ pub struct Example {
     pub scenario: String,
     /// The playground URL fragment that opens the scenario.
     pub fragment: String,
-    /// Sort key, lowest first: prefers a non-default value, then a short value, then a short scenario.
+    /// Sort key, lowest first: prefers a non-default value, then a short value, then a short
+    /// scenario.
     rank: (bool, usize, usize),
 }
 

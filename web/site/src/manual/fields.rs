@@ -1,4 +1,5 @@
-//! The reference of scenario fields: a page for each top-level field, a section for each type, an entry for each field.
+//! The reference of scenario fields: a page for each top-level field, a section for each type, an
+//! entry for each field.
 
 use super::examples::{Example, examples};
 use super::schema::{
@@ -140,7 +141,8 @@ impl Writer {
         Ok(if items.is_empty() { items } else { format!("<ul class=\"values\">{items}</ul>") })
     }
 
-    /// Renders a family's policies, each with its default parameters and a link to its reference page.
+    /// Renders a family's policies, each with its default parameters and a link to its reference
+    /// page.
     fn policies(&self, family: &str) -> String {
         let intro = self.lang.pick("A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
             the policy's page explains them.",
@@ -173,7 +175,9 @@ impl Writer {
         format!("../../reference/{}/{}", folder_of(self.lang), policy.file())
     }
 
-    /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each parent key and field name to the URL of the field's entry, followed by the keys under which its nested fields are found.
+    /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each
+    /// parent key and field name to the URL of the field's entry, followed by the keys under which
+    /// its nested fields are found.
     fn index(&self) -> String {
         let mut graph = BTreeMap::<String, Map<String, Value>>::new();
         for (section, field) in SECTIONS
@@ -208,7 +212,8 @@ impl Writer {
     }
 }
 
-/// Returns the English description, dropping its final sentence about the default if the entry's first line already shows that value.
+/// Returns the English description, dropping its final sentence about the default if the entry's
+/// first line already shows that value.
 pub(super) fn without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
     field

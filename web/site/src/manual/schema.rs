@@ -1,7 +1,7 @@
 //! The scenario's JSON Schema as sections of fields, each assigned to a page.
 //!
-//! A key names a type (`Source`), a field (`Arrivals.poisson.rate`) or a value (`Binding=late`). Keys are the anchors of the
-//! pages and the keys of `manual/zh/fields.json`.
+//! A key names a type (`Source`), a field (`Arrivals.poisson.rate`) or a value (`Binding=late`).
+//! Keys are the anchors of the pages and the keys of `manual/zh/fields.json`.
 
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -25,7 +25,8 @@ pub struct Section {
     pub key: &'static str,
     /// The shortest field path to the type, such as `nodes[].taints[]`.
     pub path: String,
-    /// The top-level field whose page documents the type, or [`SHARED_PAGE`]. Empty for the scenario itself.
+    /// The top-level field whose page documents the type, or [`SHARED_PAGE`]. Empty for the
+    /// scenario itself.
     pub page: String,
     /// The type's fields. The fields of an inline map directly follow that map.
     pub fields: Vec<Field>,
@@ -83,7 +84,8 @@ pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
     ["oneOf", "anyOf"].into_iter().filter_map(|keyword| schema[keyword].as_array()).flatten()
 }
 
-/// Returns the policy family if the type `key` selects a policy. Policy parameters are documented in the policy reference.
+/// Returns the policy family if the type `key` selects a policy. Policy parameters are documented
+/// in the policy reference.
 pub fn family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }
@@ -99,7 +101,8 @@ pub fn description(schema: &Value) -> &str {
     schema["description"].as_str().unwrap_or_default()
 }
 
-/// Returns the types with sections that `schema` can contain, each with its path suffix: `[]` in a list and `.*` in a map.
+/// Returns the types with sections that `schema` can contain, each with its path suffix: `[]` in a
+/// list and `.*` in a map.
 pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)> {
     if let Some(key) = reference(schema) {
         return if has_section(key) {
@@ -116,7 +119,8 @@ pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)
     found
 }
 
-/// Returns whether a type gets a section, as maps, policies and strings with a pattern do. Enumerations and unions are documented inline.
+/// Returns whether a type gets a section, as maps, policies and strings with a pattern do.
+/// Enumerations and unions are documented inline.
 fn has_section(key: &str) -> bool {
     let has_syntax =
         alternatives(definition(key)).any(|alternative| alternative.get("pattern").is_some());
@@ -131,7 +135,8 @@ fn fields(key: &str) -> Vec<Field> {
     found
 }
 
-/// Appends the fields of `schema` to `found`. If `schema` is an alternative, `variant` is its description, which goes to the first required field because that field names the alternative.
+/// Appends the fields of `schema` to `found`. If `schema` is an alternative, `variant` is its
+/// description, which goes to the first required field because that field names the alternative.
 fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut Vec<Field>) {
     for alternative in alternatives(schema) {
         collect(key, alternative, description(alternative), found);
@@ -160,7 +165,8 @@ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut
     }
 }
 
-/// Collects the sections breadth-first. A type goes on the page of the nearest top-level field, or on the shared page if there is a tie.
+/// Collects the sections breadth-first. A type goes on the page of the nearest top-level field, or
+/// on the shared page if there is a tie.
 fn sections() -> Vec<Section> {
     let mut collected =
         vec![Section { key: ROOT, path: String::new(), page: String::new(), fields: fields(ROOT) }];
@@ -195,7 +201,8 @@ fn children(parent: &Section) -> impl Iterator<Item = Section> {
             let page = match family(key) {
                 None if fields.is_empty() => SHARED_PAGE,
                 _ if parent.key == ROOT => name,
-                // A scenario's script can also switch policies, but users look for them on this page.
+                // A scenario's script can also switch policies, but users look for them on this
+                // page.
                 Some(_) => "policies",
                 None => &parent.page,
             };

@@ -61,7 +61,8 @@ fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
     Some(type_name.to_owned())
 }
 
-/// Returns the documented values that `schema` allows, as key, value and English description. `key` is the key of `schema`.
+/// Returns the documented values that `schema` allows, as key, value and English description. `key`
+/// is the key of `schema`.
 pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
     if let Some(key) = reference(schema) {
         return if section(key).is_some() { Vec::new() } else { values(key, definition(key)) };

@@ -1,4 +1,5 @@
-//! Chooses the most informative time for a static image of a run: late enough to have some history, and with plenty of activity.
+//! Chooses the most informative time for a static image of a run: late enough to have some history,
+//! and with plenty of activity.
 
 use anyhow::Result;
 use switchyard::clock::{Duration, Time};
@@ -8,7 +9,8 @@ use switchyard::world::World;
 
 /// Number of intervals into which the run is divided for sampling.
 const SAMPLE_COUNT: u64 = 60;
-/// The latest time sampled, so that a reader who starts there need not wait long for the earlier part to be simulated.
+/// The latest time sampled, so that a reader who starts there need not wait long for the earlier
+/// part to be simulated.
 const LATEST: Duration = Duration::from_secs(60);
 /// Maximum contribution of one kind of activity, beyond which a picture is no more informative.
 const ACTIVITY_CAP: u64 = 12;

@@ -62,7 +62,9 @@ impl Lessons {
         self.0.iter()
     }
 
-    /// Returns the lessons that select `policy` in an override or run its demo scenario. A non-default consensus protocol matches every lesson with control nodes, since consensus is their topic.
+    /// Returns the lessons that select `policy` in an override or run its demo scenario. A
+    /// non-default consensus protocol matches every lesson with control nodes, since consensus is
+    /// their topic.
     pub fn using_policy<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
         let names_policy = |value: &str| {
             value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim()

@@ -131,10 +131,12 @@ const STATS: &[Translation] = &[
     ("max", "longest", "最长"),
 ];
 
-/// The last one or two segments of a metric's key, its English and Chinese names, and whether its unit is seconds.
+/// The last one or two segments of a metric's key, its English and Chinese names, and whether its
+/// unit is seconds.
 type MetricName = (&'static str, &'static str, &'static str, bool);
 
-/// Splits a metric's key into its entry in `NAMES`, its statistic and its owner, such as a task class or worker.
+/// Splits a metric's key into its entry in `NAMES`, its statistic and its owner, such as a task
+/// class or worker.
 fn parse_metric(metric: &str) -> Option<(&'static MetricName, Option<&'static Translation>, &str)> {
     let lookup = |name: &str| NAMES.iter().find(|entry| entry.0 == name);
     if let Some(entry) = lookup(metric) {

@@ -1,4 +1,5 @@
-//! Generates the Markdown of a policy's reference page and the table of a policy family. Figures are expanded later by the book.
+//! Generates the Markdown of a policy's reference page and the table of a policy family. Figures
+//! are expanded later by the book.
 
 use super::busy_time::busy_time;
 use super::lessons::Lessons;
@@ -149,7 +150,8 @@ impl Page<'_> {
         ))
     }
 
-    /// Renders the scenario's claimed metrics under this policy and under its neighbours in the family.
+    /// Renders the scenario's claimed metrics under this policy and under its neighbours in the
+    /// family.
     fn comparison(&self) -> Result<String> {
         let policy_claims = outcome(&self.scenario, &[]).context("the scenario runs")?;
         let others: Vec<_> =
@@ -248,7 +250,8 @@ impl Page<'_> {
         )
     }
 
-    /// Renders how to select the policy in a scenario and on the command line, and a link to a race against its neighbours.
+    /// Renders how to select the policy in a scenario and on the command line, and a link to a race
+    /// against its neighbours.
     fn usage(&self) -> Result<String> {
         let mut out = format!(
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
@@ -281,7 +284,8 @@ impl Page<'_> {
         Ok(out)
     }
 
-    /// Returns the keys of this policy and then its neighbours, limited to those that can race in the demo scenario.
+    /// Returns the keys of this policy and then its neighbours, limited to those that can race in
+    /// the demo scenario.
     fn lanes(&self) -> Vec<&'static str> {
         let keys: Vec<_> = std::iter::once(self.policy.key)
             .chain(self.policy.neighbours.iter().copied())

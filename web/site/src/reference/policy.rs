@@ -124,7 +124,8 @@ fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
     F::TABLE.iter().enumerate().map(policy).collect()
 }
 
-/// The demo scenario for each family and policy key. Computed once, because the search takes hundreds of runs.
+/// The demo scenario for each family and policy key. Computed once, because the search takes
+/// hundreds of runs.
 static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static str>> =
     LazyLock::new(|| {
         let family_demos = |family: &Family| {

@@ -1,4 +1,5 @@
-//! Additional sections on a consensus protocol's page: its terminology and costs, and its faulty variants with an example run for each.
+//! Additional sections on a consensus protocol's page: its terminology and costs, and its faulty
+//! variants with an example run for each.
 
 use crate::learn::element::escaped;
 use crate::learn::figure::PLAYGROUND;

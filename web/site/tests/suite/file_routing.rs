@@ -1,4 +1,5 @@
-//! Checks the rules that route a dropped file to the playground or the laboratory against the parsers of both.
+//! Checks the rules that route a dropped file to the playground or the laboratory against the
+//! parsers of both.
 
 use std::fs;
 use std::path::{Path, PathBuf};

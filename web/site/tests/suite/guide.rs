@@ -1,4 +1,5 @@
-//! Checks that the teacher's guide documents the whole API of embedded figures, in both languages and in agreement with the source code.
+//! Checks that the teacher's guide documents the whole API of embedded figures, in both languages
+//! and in agreement with the source code.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -24,7 +25,8 @@ fn quoted<'a>(text: &'a str, opening: &str) -> BTreeSet<&'a str> {
     text.split(opening).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
-/// Returns the code spans in the first column of Markdown tables, each cut at its first parenthesis.
+/// Returns the code spans in the first column of Markdown tables, each cut at its first
+/// parenthesis.
 fn rows(text: &str) -> BTreeSet<&str> {
     let cells = text.lines().filter_map(|line| line.strip_prefix("| ")?.split(" | ").next());
     let codes = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
@@ -222,7 +224,8 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
 #[test]
 fn html_snippets_avoid_elements_that_editors_strip() {
     for (_, folder) in LANGUAGES {
-        // The chapter on figures is exempt: it documents the element itself and where it can be used.
+        // The chapter on figures is exempt: it documents the element itself and where it can be
+        // used.
         for (file, text) in markdown(guide::BOOK.source_folder, folder)
             .iter()
             .filter(|(file, _)| !file.ends_with("figure.md"))

@@ -1,4 +1,5 @@
-//! Checks that every lesson passes the lint, has an exercise, and is linked from the table of contents and a learning path.
+//! Checks that every lesson passes the lint, has an exercise, and is linked from the table of
+//! contents and a learning path.
 //!
 //! Figures, questions and markers are run when the book is built, which `pages.rs` does.
 

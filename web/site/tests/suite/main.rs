@@ -1,4 +1,5 @@
-//! Tests of the books and their sources. They form one binary, which is linked only once and runs the slow tests in parallel.
+//! Tests of the books and their sources. They form one binary, which is linked only once and runs
+//! the slow tests in parallel.
 
 mod guide;
 mod lessons;

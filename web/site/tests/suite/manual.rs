@@ -1,4 +1,5 @@
-//! Checks the manual's pages against the schema. Its commands are run in `core/tests/suite/manual.rs`, and its links are checked in `pages.rs`.
+//! Checks the manual's pages against the schema. Its commands are run in
+//! `core/tests/suite/manual.rs`, and its links are checked in `pages.rs`.
 
 use serde_json::Value;
 use std::collections::BTreeSet;

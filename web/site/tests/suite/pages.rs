@@ -85,7 +85,8 @@ fn every_released_anchor_of_a_lesson_leads_to_a_section() {
     }
 }
 
-/// Link targets that are not built with the books: the landing page, playground, laboratory, figure element and gallery.
+/// Link targets that are not built with the books: the landing page, playground, laboratory, figure
+/// element and gallery.
 const NON_BOOK_PATHS: [&str; 10] = [
     "",
     "zh/",

@@ -1,4 +1,5 @@
-//! Checks every policy's reference page in both languages. The tests iterate over the family tables, so a new policy is covered automatically.
+//! Checks every policy's reference page in both languages. The tests iterate over the family
+//! tables, so a new policy is covered automatically.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -25,7 +26,8 @@ use switchyard_site::learn::chapter::expand;
 use switchyard_site::reference::policy::Policy;
 use switchyard_site::reference::{BOOK, page, policies};
 
-/// Returns the expanded Markdown of every page, by file stem. The pages are built once for all tests.
+/// Returns the expanded Markdown of every page, by file stem. The pages are built once for all
+/// tests.
 fn pages(lang: Lang) -> &'static BTreeMap<String, String> {
     static ENGLISH: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| build_pages(Lang::En));
     static CHINESE: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| build_pages(Lang::Zh));
@@ -131,7 +133,8 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
     }
 }
 
-/// Asserts that the page has an interactive figure with non-empty static images, a transcript and a playground link.
+/// Asserts that the page has an interactive figure with non-empty static images, a transcript and a
+/// playground link.
 fn assert_figure_is_complete(page_name: &str, page: &str) {
     let (_, element) = page
         .split_once("<switchyard-figure scenario=\"")

@@ -1,4 +1,5 @@
-//! Checks that the links in the repository's Markdown work in a clone. The links of the built site are checked in `pages.rs`.
+//! Checks that the links in the repository's Markdown work in a clone. The links of the built site
+//! are checked in `pages.rs`.
 
 use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
@@ -25,7 +26,8 @@ fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// Returns the targets of a file's links and images, and its heading anchors as GitHub generates them.
+/// Returns the targets of a file's links and images, and its heading anchors as GitHub generates
+/// them.
 fn targets_and_anchors(file: &Path) -> (Vec<String>, Vec<String>) {
     let text = fs::read_to_string(file).unwrap_or_default();
     let mut targets = Vec::new();

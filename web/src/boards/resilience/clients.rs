@@ -54,7 +54,8 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
     html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, axis_end(scene)), None) }</div> }
 }
 
-/// Renders the retry amplification of each layer, or returns `None` unless there are several layers.
+/// Renders the retry amplification of each layer, or returns `None` unless there are several
+/// layers.
 pub(super) fn layers(scene: &Scene, metrics: &ClientFigures) -> Option<Html> {
     let render_layer = |layer: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, layer.class), format_decimal(layer.amplification, 1)) }</span> };
     (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_layer) }</p> })
@@ -120,7 +121,8 @@ fn state(client: &ClientView) -> (&'static str, Text) {
     }
 }
 
-/// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed requests, and a dot per client if there are several.
+/// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed
+/// requests, and a dot per client if there are several.
 pub fn marks(scene: &Scene, metrics: &ClientFigures, class: ClassId) -> Html {
     let sum = |read: fn(&LayerFigures) -> u64| {
         metrics.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()

@@ -1,4 +1,5 @@
-//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes) that the scenario declares for a race, applied to the current run.
+//! Controls for causing and remedying an outage. The remedies are the alternative policies (lanes)
+//! that the scenario declares for a race, applied to the current run.
 
 use super::clients::{Rates, recent_rates};
 use crate::state::action::input_command;
@@ -29,7 +30,8 @@ const STORM_ATTEMPTS_PER_REQUEST: f64 = 1.3;
 /// Ratio of throughput to goodput above which an outage may be described as a retry storm.
 const STORM_SERVED_PER_ANSWER: f64 = 2.0;
 
-/// Returns a remedy for each lane that differs from `scenario` in exactly one policy. Returns none unless the first lane has the scenario's own policies.
+/// Returns a remedy for each lane that differs from `scenario` in exactly one policy. Returns none
+/// unless the first lane has the scenario's own policies.
 fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     let base = &scenario.policies;
     let lanes = LaneChoice::declared_in(scenario);
@@ -45,7 +47,8 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     lanes.iter().filter(|_| lanes[0].policies == *base).filter_map(to_remedy).collect()
 }
 
-/// Returns the label and the command for stalling the last worker in service, which in a call chain is the innermost.
+/// Returns the label and the command for stalling the last worker in service, which in a call chain
+/// is the innermost.
 fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
     let node = scene
         .frame
@@ -125,7 +128,8 @@ fn Headline(scene: &Scene) -> Html {
 /// A headline's text, and the label and command of its suggested action.
 type HeadlineParts = (String, Option<(String, Option<Command>)>);
 
-/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has client timeouts and remedies.
+/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has
+/// client timeouts and remedies.
 fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> {
     let frame = &scene.frame;
     let view = scene.frame.view.metrics.resilience.as_ref()?;

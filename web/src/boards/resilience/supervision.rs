@@ -33,7 +33,8 @@ pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
     html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ suspicion(scene, &metrics.trend) }</div> }
 }
 
-/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted where the worker was considered failed.
+/// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted
+/// where the worker was considered failed.
 pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     let end_time = axis_end(scene);
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));

@@ -1,6 +1,9 @@
-//! Compares a sweep's settings on one metric, as a table in which each row shows its mean as a dot and its confidence interval as a line.
+//! Compares a sweep's settings on one metric, as a table in which each row shows its mean as a dot
+//! and its confidence interval as a line.
 //!
-//! The drawing repeats the numbers next to it, so screen readers get only the table. Positions on the axis are percentages, so that the drawing scales with the dialog's width while the text keeps its size.
+//! The drawing repeats the numbers next to it, so screen readers get only the table. Positions on
+//! the axis are percentages, so that the drawing scales with the dialog's width while the text
+//! keeps its size.
 
 use super::truncate;
 use crate::state::Scene;
@@ -52,7 +55,8 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
     }
 }
 
-/// Renders the table. `shortfall` returns the fraction of work that a row leaves unfinished, if that disqualifies it from winning.
+/// Renders the table. `shortfall` returns the fraction of work that a row leaves unfinished, if
+/// that disqualifies it from winning.
 fn table(
     scene: &Scene,
     rows: &[Row],

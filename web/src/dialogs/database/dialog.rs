@@ -1,4 +1,5 @@
-//! The database dialog. It lists the sweeps, at most one of them expanded, and the runs, newest first.
+//! The database dialog. It lists the sweeps, at most one of them expanded, and the runs, newest
+//! first.
 
 use super::{chart, runs, truncate};
 use crate::state::Scene;

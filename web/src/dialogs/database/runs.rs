@@ -1,4 +1,5 @@
-//! A stored run as a row of the database dialog: its origin, how far it got, and whether its expectations were met.
+//! A stored run as a row of the database dialog: its origin, how far it got, and whether its
+//! expectations were met.
 
 use super::truncate;
 use crate::state::database::Request;
@@ -53,7 +54,8 @@ fn title(lang: Lang, run: &Run) -> String {
     truncate(translated.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
 }
 
-/// Returns the names of the queue policy and of the policy that chooses a node, or `None` if this version does not have these policies.
+/// Returns the names of the queue policy and of the policy that chooses a node, or `None` if this
+/// version does not have these policies.
 fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
     let Policies { queue, balance, place: placement, .. } = from_text(&run.policies).ok()?;
     let node_policy = match placement.index() {

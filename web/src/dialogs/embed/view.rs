@@ -114,7 +114,8 @@ impl EmbedDialog {
         }
     }
 
-    /// Renders the selector for the picture's location, and buttons for any files that must be downloaded.
+    /// Renders the selector for the picture's location, and buttons for any files that must be
+    /// downloaded.
     fn files(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
@@ -216,7 +217,8 @@ impl EmbedDialog {
         }
     }
 
-    /// Renders the player in an iframe. The iframe is keyed by its URL, because a running player does not pick up new options.
+    /// Renders the player in an iframe. The iframe is keyed by its URL, because a running player
+    /// does not pick up new options.
     fn frame(&self) -> Html {
         let src = format!("{}embed/#{}", address::site(), self.inline_options().query());
         let height = self.height.unwrap_or(self.preview_height.max(*HEIGHTS.start()));

@@ -1,6 +1,8 @@
 //! The export dialog's section for clips, which show an interval of the run as WebM or GIF.
 //!
-//! A dedicated worker draws all frames as still figures, and then `static/clip/` encodes them. Neither step runs in real time. All frames are drawn first because the tallest one determines the clip's height.
+//! A dedicated worker draws all frames as still figures, and then `static/clip/` encodes them.
+//! Neither step runs in real time. All frames are drawn first because the tallest one determines
+//! the clip's height.
 
 use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::state::{Scene, filter_callback};
@@ -213,7 +215,8 @@ fn frame_times(from: Time, to: Time, count: u32) -> Vec<u64> {
         .collect()
 }
 
-/// Encodes the frames one by one and downloads the file. Stops early if the owner of `alive` is dropped.
+/// Encodes the frames one by one and downloads the file. Stops early if the owner of `alive` is
+/// dropped.
 async fn save(
     encoder: Option<Promise>,
     name: &str,

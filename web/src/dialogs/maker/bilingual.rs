@@ -1,4 +1,5 @@
-//! Converts UI texts to exercise texts in both English and Chinese, so that students can read their own language.
+//! Converts UI texts to exercise texts in both English and Chinese, so that students can read their
+//! own language.
 
 use serde_json::json;
 use switchyard::exercise::Words;

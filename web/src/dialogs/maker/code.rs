@@ -1,6 +1,7 @@
 //! The exercise maker's form data for a code exercise, and its conversion to an exercise file.
 //!
-//! The current run's script is the teacher's solution. It is run against the tests, and left out of the exercise.
+//! The current run's script is the teacher's solution. It is run against the tests, and left out of
+//! the exercise.
 
 use super::bilingual::bilingual;
 use serde::{Deserialize, Serialize};
@@ -19,7 +20,8 @@ pub const SEEDS_MAX: u32 = 10;
 pub struct Bound {
     /// Index of the metric in `measures(role)`.
     pub measure: usize,
-    /// Index of the reference policy whose result `max` multiplies, or `None` if `max` is an absolute bound.
+    /// Index of the reference policy whose result `max` multiplies, or `None` if `max` is an
+    /// absolute bound.
     pub rival: Option<usize>,
     pub max: f64,
 }
@@ -35,14 +37,16 @@ pub struct CodeExercise {
 }
 
 impl CodeExercise {
-    /// Creates the form for `role` with one test: the script must do as well as the built-in policy that the editor compares it with.
+    /// Creates the form for `role` with one test: the script must do as well as the built-in policy
+    /// that the editor compares it with.
     pub fn new(role: Role) -> Self {
         let start = role.examples().next().map_or("", |example| example.source).to_owned();
         let rival = reference_policies(role).len().min(2).checked_sub(1);
         Self { role, start, seeds: 3, bounds: vec![Bound { measure: 0, rival, max: 1.0 }] }
     }
 
-    /// Writes the code exercise into `file`, and removes the teacher's script from the file's scenario.
+    /// Writes the code exercise into `file`, and removes the teacher's script from the file's
+    /// scenario.
     pub fn fill(&self, file: &mut ExerciseFile, scenario: &Scenario) {
         if let Some(policies) = file.scenario.get_mut("policies").and_then(Value::as_object_mut) {
             policies.retain(|key, policy| key != self.role.key() || policy.get("script").is_none());

@@ -22,7 +22,8 @@ fn edit_code<T>(edit: impl Fn(&mut CodeExercise, T) + Clone) -> impl Fn(&mut Dra
     }
 }
 
-/// Returns an edit of the draft that applies `edit` to the test at `index`. The test may no longer exist, for example after a second click.
+/// Returns an edit of the draft that applies `edit` to the test at `index`. The test may no longer
+/// exist, for example after a second click.
 fn edit_bound<T>(index: usize, edit: fn(&mut Bound, T)) -> impl Fn(&mut Draft, T) + Clone {
     edit_code(move |code, value| {
         if let Some(bound) = code.bounds.get_mut(index) {
@@ -112,7 +113,8 @@ fn test_row(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, boun
         Text::MakeRemove,
         &[metric_options.get(bound.measure).map_or("", |option| &option.1)],
     );
-    // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows when one is added or removed.
+    // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows
+    // when one is added or removed.
     html! {
         <li key={format!("{}/{index}/{}", role.key(), code.bounds.len())} data-testid="make-line">
             { chooser(scene, Text::MakeMetric, "make-metric", &metric_options, &bound.measure.to_string(), measure) }

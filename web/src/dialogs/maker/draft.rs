@@ -1,6 +1,7 @@
 //! The exercise maker's form data, and its conversion to an exercise.
 //!
-//! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario may change in a later version, and students' completion codes must remain valid after that.
+//! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario
+//! may change in a later version, and students' completion codes must remain valid after that.
 
 use super::bilingual::fill_bilingual;
 use super::code::CodeExercise;
@@ -74,7 +75,8 @@ impl CapturedRun {
     }
 }
 
-/// The contents of the form. The browser stores them as JSON, and missing fields get their defaults.
+/// The contents of the form. The browser stores them as JSON, and missing fields get their
+/// defaults.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Draft {
@@ -136,7 +138,8 @@ impl Draft {
         if self.is_prediction { &mut self.choices } else { &mut self.goals }
     }
 
-    /// Builds the exercise and checks its solvability. Returns a localised error if the form is incomplete or invalid.
+    /// Builds the exercise and checks its solvability. Returns a localised error if the form is
+    /// incomplete or invalid.
     pub fn build(&self, lang: Lang) -> Result<(Assignment, Solvability), String> {
         if let Some(code) = &self.code {
             return self.build_code_exercise(code, lang);
@@ -196,7 +199,8 @@ impl Draft {
         Ok((assignment, solvability))
     }
 
-    /// Returns a file with the fields common to all kinds of exercise. `default_task` is used if the teacher wrote no task.
+    /// Returns a file with the fields common to all kinds of exercise. `default_task` is used if
+    /// the teacher wrote no task.
     fn base_file(&self, default_task: Text) -> ExerciseFile {
         let mut file = ExerciseFile::default();
         file.title = self.title.trim().into();
@@ -241,7 +245,8 @@ impl Draft {
         file
     }
 
-    /// Returns the exercise's scenario. A prediction keeps all inputs of the captured run, whereas an exercise may leave them to the student.
+    /// Returns the exercise's scenario. A prediction keeps all inputs of the captured run, whereas
+    /// an exercise may leave them to the student.
     fn scenario(&self) -> Value {
         let mut script = if self.drops_script && !self.is_prediction {
             Vec::new()

@@ -31,7 +31,8 @@ pub fn edit_callback<T: 'static>(
     })
 }
 
-/// Returns a change callback that applies `edit` to the draft, passing the text of the changed field.
+/// Returns a change callback that applies `edit` to the draft, passing the text of the changed
+/// field.
 pub fn text_callback(
     cx: &Context<ExerciseMaker>,
     edit: impl Fn(&mut Draft, String) + Clone + 'static,
@@ -46,7 +47,8 @@ pub fn text_callback(
     })
 }
 
-/// Returns an edit of the draft that applies `edit` to the goal row at `index`. The row may no longer exist, for example after a second click.
+/// Returns an edit of the draft that applies `edit` to the goal row at `index`. The row may no
+/// longer exist, for example after a second click.
 fn edit_row<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, T) + Clone {
     move |draft, value| {
         if let Some(row) = draft.goal_rows_mut().get_mut(index) {
@@ -201,7 +203,8 @@ impl ExerciseMaker {
             browser::focus("make-offers");
         });
         let name = scene.fill(Text::MakeRemove, &[&row.goal.when]);
-        // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows when one is added or removed.
+        // A `<select>` ignores `selected` once the user has changed it, so the key recreates the
+        // rows when one is added or removed.
         html! {
             <li key={format!("{index}/{}", self.draft.goal_rows().len())} data-testid="make-line">
                 if !self.draft.is_prediction { { chooser(scene, Text::MakeWhen, "make-kind", &kinds, kind, choose) } }

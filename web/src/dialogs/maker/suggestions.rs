@@ -1,4 +1,5 @@
-//! The actions and conditions that the form offers for a scenario, so that clicks are enough to make an exercise.
+//! The actions and conditions that the form offers for a scenario, so that clicks are enough to
+//! make an exercise.
 
 use super::bilingual::fill_bilingual;
 use super::draft::{GoalKind, GoalRow};
@@ -54,7 +55,8 @@ pub fn conditions(names: &Names<'_>) -> Vec<GoalRow> {
     rows
 }
 
-/// Quotes `name` for use in a condition. A name such as `w1` needs no quotes, because it cannot be a keyword.
+/// Quotes `name` for use in a condition. A name such as `w1` needs no quotes, because it cannot be
+/// a keyword.
 fn quoted(name: &str) -> String {
     let number = name.strip_prefix(|first: char| first.is_ascii_alphabetic()).unwrap_or_default();
     if number.parse::<u32>().is_ok() { name.to_owned() } else { format!("\"{name}\"") }

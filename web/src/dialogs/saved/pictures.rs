@@ -1,4 +1,6 @@
-//! Thumbnails of saved runs, each showing the stage at the saved time. The background worker draws them one by one, newest first, while the dialog is open. They depend on the page's language and theme, so they are not stored.
+//! Thumbnails of saved runs, each showing the stage at the saved time. The background worker draws
+//! them one by one, newest first, while the dialog is open. They depend on the page's language and
+//! theme, so they are not stored.
 
 use crate::background::{BackgroundWorker, Job, WorkerMessage};
 use crate::browser;

@@ -19,7 +19,8 @@ pub(super) struct Form<'a> {
     pub(super) system: &'a System,
 }
 
-/// An option of a `<select>`: its value, its label and the edit that it makes. The current option has no edit.
+/// An option of a `<select>`: its value, its label and the edit that it makes. The current option
+/// has no edit.
 pub(super) type Choice<'a> = (&'a str, &'a str, Option<Edit>);
 
 /// A function that converts typed text to an edit. Returning `None` reverts the field.
@@ -38,7 +39,8 @@ impl Form<'_> {
         row(self.scene.translate(label), control)
     }
 
-    /// Renders a text field. `hint` is its placeholder, and also its accessible name if it has no label.
+    /// Renders a text field. `hint` is its placeholder, and also its accessible name if it has no
+    /// label.
     pub(super) fn input(self, id: &str, value: String, hint: &str, edit: Box<Parse>) -> Html {
         let read = move |event: Event| edit(&event.target_dyn_into::<HtmlInputElement>()?.value());
         let onchange = filter_callback(&self.emit(), read);
@@ -49,7 +51,8 @@ impl Form<'_> {
         }
     }
 
-    /// Renders a text field for the scenario value at `path`. Clearing the field sets the value to `default`.
+    /// Renders a text field for the scenario value at `path`. Clearing the field sets the value to
+    /// `default`.
     pub(super) fn path_input(
         self,
         path: &str,
@@ -107,7 +110,8 @@ impl Form<'_> {
             let chosen = browser::selected_value(&event)?;
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
         });
-        // The browser remembers the picked option, so new keys recreate the options after each rerun and each rejected edit.
+        // The browser remembers the picked option, so new keys recreate the options after each
+        // rerun and each rejected edit.
         let key_prefix = format!("{}{}", self.scene.frame.run_id, self.scene.ui.banner.is_some());
         html! {
             <select data-testid={id.to_owned()} {onchange}>
@@ -144,7 +148,8 @@ fn row(label: &str, control: Html) -> Html {
     html! { <label class="builder-row"><span>{ label }</span>{ control }</label> }
 }
 
-/// Renders the selector for a policy of the family `F`, and its parameters. All but the first `visible_count` parameters are collapsed.
+/// Renders the selector for a policy of the family `F`, and its parameters. All but the first
+/// `visible_count` parameters are collapsed.
 pub(super) fn policy_rows<F: Family>(
     form: Form,
     (label, id): (Text, &str),

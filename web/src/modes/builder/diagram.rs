@@ -1,4 +1,5 @@
-//! The builder's diagram: the clients, a card for each tier with its current queues and workers, and wires for the calls between them.
+//! The builder's diagram: the clients, a card for each tier with its current queues and workers,
+//! and wires for the calls between them.
 
 use super::controls::Form;
 use crate::browser;
@@ -19,7 +20,8 @@ const ROWS_MAX: usize = 6;
 const DOTS_MAX: usize = 8;
 /// Maximum number of waiting tasks drawn in a row.
 const QUEUE_MAX: usize = 6;
-/// Maximum number of columns at which tiers are expanded to show replica rows. With more columns, only the selected tier is expanded.
+/// Maximum number of columns at which tiers are expanded to show replica rows. With more columns,
+/// only the selected tier is expanded.
 const WIDE_COLUMNS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
@@ -51,7 +53,8 @@ impl Diagram<'_> {
         let select = self.form.scene.on::<()>(Command::Build(BuildRequest::Select(part)));
         let onclick = Callback::from(move |event: MouseEvent| {
             select.emit(());
-            // A `detail` of 0 means keyboard activation. Move the focus to the controls, which are many tab stops away.
+            // A `detail` of 0 means keyboard activation. Move the focus to the controls, which are
+            // many tab stops away.
             if event.detail() == 0 {
                 browser::focus_soon("builder-side".to_owned());
             }
@@ -115,7 +118,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// Renders the label of a call, or the button that inserts a tier between the clients and the tier that they call.
+    /// Renders the label of a call, or the button that inserts a tier between the clients and the
+    /// tier that they call.
     fn wire_overlay(self, wire: &Wire) -> Html {
         let Form { system, .. } = self.form;
         let label = wire.label.map(|(rate, probability)| {
@@ -138,7 +142,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// Renders the card of a tier, with a row per replica if `is_expanded` and a single summary row otherwise.
+    /// Renders the card of a tier, with a row per replica if `is_expanded` and a single summary row
+    /// otherwise.
     fn tier(self, index: usize, is_expanded: bool) -> Html {
         let Form { scene, system } = self.form;
         let tier = &system.tiers[index];
@@ -213,7 +218,8 @@ impl Diagram<'_> {
     }
 }
 
-/// Renders a dot for each worker of `replicas`: working, blocked on a downstream call, or idle. More than `DOTS_MAX` workers are shown as a count.
+/// Renders a dot for each worker of `replicas`: working, blocked on a downstream call, or idle.
+/// More than `DOTS_MAX` workers are shown as a count.
 fn dots(replicas: &[&WorkerView], holds_worker: bool) -> Html {
     let running = || replicas.iter().flat_map(|worker| &worker.running);
     let total = replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>();

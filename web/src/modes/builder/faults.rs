@@ -1,4 +1,5 @@
-//! Faults in the builder: creating them, their controls, and their bars on the timeline, which can be dragged and resized.
+//! Faults in the builder: creating them, their controls, and their bars on the timeline, which can
+//! be dragged and resized.
 
 use super::controls::{Choice, Form};
 use crate::browser;
@@ -22,12 +23,14 @@ const CLICK_PX: i32 = 4;
 /// Maximum number of fault bars drawn.
 const BARS_MAX: usize = 40;
 
-/// Returns the step to which fault times snap, in microseconds: a power of 10 that is at most a 50th of the run.
+/// Returns the step to which fault times snap, in microseconds: a power of 10 that is at most a
+/// 50th of the run.
 fn snap_step(end: Time) -> u64 {
     10_u64.pow((end.0 / 50).max(1).ilog10())
 }
 
-/// Returns the edit that adds a fault. A slowdown lasts for the whole run. Other faults start a quarter into the run, or after the last fault.
+/// Returns the edit that adds a fault. A slowdown lasts for the whole run. Other faults start a
+/// quarter into the run, or after the last fault.
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = form.scene.frame.timeline_end;
     let step = snap_step(form.scene.frame.timeline_end);
@@ -50,7 +53,8 @@ pub(super) fn tier_fault(form: Form, tier: usize, kind: FaultKind) -> Option<Edi
     Some(new_fault(form, kind, form.system.tiers.get(tier)?.first_replica.clone()?))
 }
 
-/// Returns the edit that crashes the control node that leads at the end of the run, and therefore after the last fault.
+/// Returns the edit that crashes the control node that leads at the end of the run, and therefore
+/// after the last fault.
 pub(super) fn leader_crash(form: Form) -> Option<Edit> {
     let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
     let leader = frame
@@ -60,7 +64,8 @@ pub(super) fn leader_crash(form: Form) -> Option<Edit> {
     Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
 }
 
-/// Renders the "add fault" menu among the playback controls. Faults apply to the selected tier, or else to the first.
+/// Renders the "add fault" menu among the playback controls. Faults apply to the selected tier, or
+/// else to the first.
 pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let tier = if let Part::Tier(index) = state.selected { index } else { 0 };
@@ -143,7 +148,8 @@ struct Drag {
     to_px: i32,
 }
 
-/// Renders the fault bars. The scenario only changes when a bar is released, so that a drag is a single undo step.
+/// Renders the fault bars. The scenario only changes when a bar is released, so that a drag is a
+/// single undo step.
 #[component]
 pub fn FaultBars(scene: &Scene) -> Html {
     let drag = use_state(|| None::<Drag>);

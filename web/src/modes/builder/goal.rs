@@ -1,4 +1,5 @@
-//! The section below the builder's diagram: the latency goal and whether the run meets it, and the search for the minimum capacity that meets it.
+//! The section below the builder's diagram: the latency goal and whether the run meets it, and the
+//! search for the minimum capacity that meets it.
 
 use super::controls::{Choice, Form};
 use crate::browser;
@@ -79,7 +80,8 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     html! { <p class="builder-verdict" role="status"><b {class} data-testid="build-verdict">{ message }</b><small>{ details }</small></p> }
 }
 
-/// Renders the button that starts or cancels the search, and the selector for the parameter to vary.
+/// Renders the button that starts or cancels the search, and the selector for the parameter to
+/// vary.
 fn search_controls(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
     let vary =
         |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));

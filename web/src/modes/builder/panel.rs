@@ -1,4 +1,5 @@
-//! The builder's side panel, shown as a sheet on a phone. It holds the controls of the selected part.
+//! The builder's side panel, shown as a sheet on a phone. It holds the controls of the selected
+//! part.
 
 use super::controls::{Form, policy_rows};
 use super::{faults, tier};
@@ -13,7 +14,8 @@ use switchyard_picture::builder::{Edit, Shape};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Maximum number of paths listed for scenario settings that the builder preserves but has no control for.
+/// Maximum number of paths listed for scenario settings that the builder preserves but has no
+/// control for.
 const PRESERVED_PATHS_MAX: usize = 40;
 
 pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
@@ -29,7 +31,8 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             (scene.translate(Text::BuildFault).to_owned(), faults::controls(form, index))
         }
     };
-    // All faults share one key, so that the fields are not recreated when an edit changes a fault's index.
+    // All faults share one key, so that the fields are not recreated when an edit changes a fault's
+    // index.
     let key = if let Part::Fault(_) = state.selected {
         "fault".to_owned()
     } else {

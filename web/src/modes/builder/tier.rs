@@ -68,7 +68,8 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
     }
 }
 
-/// Renders the controls for the timeout and the retries of requests to the workload source `source`.
+/// Renders the controls for the timeout and the retries of requests to the workload source
+/// `source`.
 fn timeout_and_retries(form: Form, source: usize) -> Html {
     let shared = form.system.text("policies.client.timeout");
     let hint = if shared.is_empty() { form.scene.translate(Text::BuildNoLimit) } else { &shared };

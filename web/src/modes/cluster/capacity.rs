@@ -1,4 +1,5 @@
-//! Spare capacity of a Kubernetes cluster: how many more copies of a pod fit, and which nodes repacking would free.
+//! Spare capacity of a Kubernetes cluster: how many more copies of a pod fit, and which nodes
+//! repacking would free.
 
 use super::choices::Choice;
 use super::parts::{ViewContext, host, option, percent, short_name};

@@ -14,7 +14,8 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
     (Phrase::LessEven, 0),
 ];
 
-/// Translates `sentence` to Chinese. The standard Kubernetes topologies have Chinese names, and a custom label is surrounded by spaces.
+/// Translates `sentence` to Chinese. The standard Kubernetes topologies have Chinese names, and a
+/// custom label is surrounded by spaces.
 pub fn translated(sentence: &Sentence) -> String {
     let mut values = sentence.values.clone();
     let index =

@@ -86,7 +86,8 @@ pub enum Choice {
 }
 
 impl Choices {
-    /// Returns the default selections: the first pending pod, the node with the most pods, and the workload with the most replicas.
+    /// Returns the default selections: the first pending pod, the node with the most pods, and the
+    /// workload with the most replicas.
     pub fn initial(overview: &Overview) -> Self {
         let [nodes, workload] = [&overview.nodes, &overview.workloads].map(|groups| {
             groups

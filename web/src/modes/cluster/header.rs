@@ -1,4 +1,5 @@
-//! The header and footer of the cluster view: the tabs, the buttons for opening another cluster or returning to the run, and the notes on the files.
+//! The header and footer of the cluster view: the tabs, the buttons for opening another cluster or
+//! returning to the run, and the notes on the files.
 
 use super::choices::{Choice, TABS};
 use super::parts::ViewContext;
@@ -71,7 +72,8 @@ pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
     }
 }
 
-/// Returns a note on where the cluster came from. For the user's files, the note states that they stay in the browser.
+/// Returns a note on where the cluster came from. For the user's files, the note states that they
+/// stay in the browser.
 pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
     scene.translate(match *dump.0 {
         Source::Example => Text::ClusterExample,

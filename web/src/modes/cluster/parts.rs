@@ -8,7 +8,8 @@ use switchyard::cluster::{Move, Overview, Refusal, Sentence, span};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::{Callback, Event, Html, html};
 
-/// The data from which every part of the cluster view is rendered, and the callback for the user's selections.
+/// The data from which every part of the cluster view is rendered, and the callback for the user's
+/// selections.
 pub struct ViewContext<'a> {
     pub scene: &'a Scene,
     pub overview: &'a Overview,
@@ -79,7 +80,8 @@ impl ViewContext<'_> {
         self.scene.ui.lang.count(count as u64, singular, plural)
     }
 
-    /// Renders a labelled `<select>`. Its key prevents reuse of another selector's element, whose selection the browser would keep.
+    /// Renders a labelled `<select>`. Its key prevents reuse of another selector's element, whose
+    /// selection the browser would keep.
     pub fn chooser(
         &self,
         id: &'static str,
@@ -101,7 +103,8 @@ impl ViewContext<'_> {
             .collect()
     }
 
-    /// Renders the row count and the "show more" button below a list of `total` rows, unless all are shown.
+    /// Renders the row count and the "show more" button below a list of `total` rows, unless all
+    /// are shown.
     pub fn show_more(&self, total: usize) -> Html {
         self.show_more_after(self.choices.rows, total)
     }
@@ -121,7 +124,8 @@ impl ViewContext<'_> {
         }
     }
 
-    /// Renders pod moves on a shared time axis. A bar is hollow while the pod has no node, and filled while it starts.
+    /// Renders pod moves on a shared time axis. A bar is hollow while the pod has no node, and
+    /// filled while it starts.
     pub fn moves(&self, moves: &[&Move]) -> Html {
         let shown = &moves[..moves.len().min(self.choices.rows)];
         let Some(end) = shown.iter().map(|pod_move| pod_move.ready).max() else { return html! {} };

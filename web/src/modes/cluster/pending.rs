@@ -1,6 +1,8 @@
-//! The explanation of why a pod is pending: a row for each scheduler filter, a bar for each group of nodes that fail in the same way, and the remedies.
+//! The explanation of why a pod is pending: a row for each scheduler filter, a bar for each group
+//! of nodes that fail in the same way, and the remedies.
 //!
-//! The rows describe in text what the bars show. Narrow pages and screen readers get the text instead of the bars.
+//! The rows describe in text what the bars show. Narrow pages and screen readers get the text
+//! instead of the bars.
 
 use super::choices::Choice;
 use super::parts::{ViewContext, group, host, option, percent};
@@ -111,7 +113,8 @@ fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> 
     }
 }
 
-/// Returns the flex weight of `bar`. The weight grows with the number of nodes, from a minimum that fits the label.
+/// Returns the flex weight of `bar`. The weight grows with the number of nodes, from a minimum that
+/// fits the label.
 fn weight(explanation: &Explanation, bar: &Bar) -> f64 {
     1.0 + 4.0 * (bar.nodes.len() - 1) as f64 / explanation.nodes as f64
 }
@@ -165,7 +168,8 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
     }
 }
 
-/// Abbreviates a long node name to its last segment, where such names differ. The ellipsis keeps a number from reading as a count.
+/// Abbreviates a long node name to its last segment, where such names differ. The ellipsis keeps a
+/// number from reading as a count.
 fn abbreviate(name: &str) -> String {
     let end = name.rsplit_once(['-', '.']).filter(|_| name.len() > SHORT_NAME_MAX);
     end.map_or_else(|| name.to_owned(), |(_, end)| format!("…{end}"))

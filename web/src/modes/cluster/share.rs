@@ -1,4 +1,5 @@
-//! The dialog for sharing a cluster as a link or a file. Names are anonymised unless the user chooses to keep them.
+//! The dialog for sharing a cluster as a link or a file. Names are anonymised unless the user
+//! chooses to keep them.
 
 use super::choices::Choice;
 use super::parts::{ViewContext, format_refusal};
@@ -16,7 +17,8 @@ pub enum Request {
     Save,
 }
 
-/// Renders the dialog. `answer` is the worker's reply to the query for a link, and `status` is the outcome of the last request.
+/// Renders the dialog. `answer` is the worker's reply to the query for a link, and `status` is the
+/// outcome of the last request.
 pub fn dialog(
     cx: &ViewContext,
     answer: Option<&Answer>,

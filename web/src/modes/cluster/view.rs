@@ -1,6 +1,8 @@
-//! The cluster view's component. It owns the background worker and the user's selections, and sends the queries whose answers are not cached.
+//! The cluster view's component. It owns the background worker and the user's selections, and sends
+//! the queries whose answers are not cached.
 //!
-//! Only one query is in flight at a time. Selections made in the meantime are not queued: the next query uses the latest ones.
+//! Only one query is in flight at a time. Selections made in the meantime are not queued: the next
+//! query uses the latest ones.
 
 use super::choices::{Choice, Choices, TABS, Tab};
 use super::parts::{ViewContext, format_refusal, short_name};
@@ -122,7 +124,8 @@ impl Component for View {
                 Ok(answer) => self.on_answer(cx, answer),
                 Err(error) => self.state = State::Failed(error.to_string()),
             },
-            // Keep the first error: a panic message is followed by a less informative error from the browser.
+            // Keep the first error: a panic message is followed by a less informative error from
+            // the browser.
             (Msg::FromWorker(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
             (Msg::FromWorker(WorkerMessage::Failed(error)), _) => self.state = State::Failed(error),
             (Msg::FromWorker(_), _) => return false,
@@ -301,7 +304,8 @@ fn lines(view_cx: &ViewContext, sentences: &[Sentence]) -> Html {
         .collect()
 }
 
-/// Returns whether `answer` describes a file without nodes, or with workloads that have no pods yet. Such a file is simulated instead of analysed.
+/// Returns whether `answer` describes a file without nodes, or with workloads that have no pods
+/// yet. Such a file is simulated instead of analysed.
 fn is_manifest(answer: &Answer) -> bool {
     match answer {
         Answer::Read(overview) => {

@@ -90,7 +90,8 @@ fn replicas(cx: &ViewContext) -> Html {
 }
 
 pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
-    // Limit each kind separately, or hundreds of blocked evictions would hide the pending pods that block them.
+    // Limit each kind separately, or hundreds of blocked evictions would hide the pending pods that
+    // block them.
     let limit_per_kind = cx.choices.rows / 5;
     let of_kind = |kind| {
         result.setbacks.iter().filter(move |setback| setback.kind == kind).take(limit_per_kind)
@@ -133,7 +134,8 @@ fn setback(cx: &ViewContext, setback: &Setback) -> Html {
     )
 }
 
-/// Renders the number of ready pods as a step chart between its minimum and maximum, with a dashed line at the initial value.
+/// Renders the number of ready pods as a step chart between its minimum and maximum, with a dashed
+/// line at the initial value.
 fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
     let [(_, first), .., (settled, last)] = result.ready[..] else { return html! {} };
     let (min, max) = result

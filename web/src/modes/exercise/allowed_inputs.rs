@@ -1,4 +1,6 @@
-//! Buttons and selectors for the inputs that an exercise allows. The student selects a node and then presses the button of an action on it. Nothing has to be typed, and setting a policy with all its parameters counts as one action.
+//! Buttons and selectors for the inputs that an exercise allows. The student selects a node and
+//! then presses the button of an action on it. Nothing has to be typed, and setting a policy with
+//! all its parameters counts as one action.
 
 use crate::browser;
 use crate::inspector::policies::{Chooser, input_policy_view};
@@ -97,7 +99,8 @@ fn nodes(scene: &Scene) -> Html {
     let workers =
         view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
     let candidates: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
-    // An option that the user picked ignores its `selected` attribute, so the key forces it to be recreated.
+    // An option that the user picked ignores its `selected` attribute, so the key forces it to be
+    // recreated.
     let options: Html = candidates
         .iter()
         .map(|(node, name)| html! { <option key={format!("{name} {}", *node == selected)} value={name.clone()} selected={*node == selected}>{ name }</option> })
@@ -129,7 +132,8 @@ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, 
     input_command(&scene.frame, scene.ui.lang, input)
 }
 
-/// A form in which a policy is configured first and then applied, so that it counts as one action regardless of its parameters.
+/// A form in which a policy is configured first and then applied, so that it counts as one action
+/// regardless of its parameters.
 struct PolicyForm {
     /// The policy chosen so far, and the input that applies it.
     chosen: Option<(PolicyView, Input)>,

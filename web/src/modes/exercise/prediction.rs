@@ -1,4 +1,5 @@
-//! The sidebar of a prediction question. The student picks a choice, and the run plays until the answer is revealed.
+//! The sidebar of a prediction question. The student picks a choice, and the run plays until the
+//! answer is revealed.
 
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;

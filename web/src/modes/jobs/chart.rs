@@ -1,4 +1,5 @@
-//! Gantt charts for the job table: one with a row for each job and its waiting times, and one with all jobs in a single strip.
+//! Gantt charts for the job table: one with a row for each job and its waiting times, and one with
+//! all jobs in a single strip.
 
 use super::{format_time, names, setting_summary};
 use crate::state::Scene;
@@ -48,9 +49,11 @@ impl Axis {
     }
 }
 
-/// Renders the column headings shared by the Gantt table and the comparison table. If `axis` is given, its labels appear above the charts.
+/// Renders the column headings shared by the Gantt table and the comparison table. If `axis` is
+/// given, its labels appear above the charts.
 pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
-    // The Gantt table shows each formula below its heading. The comparison table only has it in the heading's tooltip.
+    // The Gantt table shows each formula below its heading. The comparison table only has it in the
+    // heading's tooltip.
     let metric_heading = |name: Text, formula: Text| {
         html! {
             <th scope="col" class="figure">{ term(scene, name) }if axis.is_some() { <small>{ scene.translate(formula) }</small> }</th>
@@ -130,7 +133,8 @@ pub(super) fn chart(
     }
 }
 
-/// Returns the calculation of the average waiting time. With more than a few jobs, shows the total instead of each term.
+/// Returns the calculation of the average waiting time. With more than a few jobs, shows the total
+/// instead of each term.
 fn sum(schedule: &Schedule) -> String {
     const TERMS_MAX: usize = 8;
     let count = schedule.times.len();

@@ -91,7 +91,8 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     }
 }
 
-/// Returns a paste handler that fills the table from `row_index` on. A single value or a single list of bursts is left to the browser's default handling.
+/// Returns a paste handler that fills the table from `row_index` on. A single value or a single
+/// list of bursts is left to the browser's default handling.
 fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
     let emit = scene.emit.clone();
     Callback::from(move |event: Event| {
@@ -121,7 +122,8 @@ impl PasteEventExt for Event {
     }
 }
 
-/// Returns a key handler that moves the focus up and down a column with Enter and the arrow keys, as in a spreadsheet.
+/// Returns a key handler that moves the focus up and down a column with Enter and the arrow keys,
+/// as in a spreadsheet.
 fn column_keys(row_index: usize, column: Column, rows: usize) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let to = match event.key().as_str() {

@@ -1,4 +1,5 @@
-//! Practice mode. The student fills in the Gantt chart for a job table generated from a seed, and gets an explanation of the first incorrect time slot.
+//! Practice mode. The student fills in the Gantt chart for a job table generated from a seed, and
+//! gets an explanation of the first incorrect time slot.
 
 use super::{grid, names, settings};
 use crate::browser;
@@ -154,7 +155,8 @@ fn answer_form(
     }
 }
 
-/// Explains the slot at time `at`: which job runs, why the student's job does not, the ready queue, and the scheduling rule.
+/// Explains the slot at time `at`: which job runs, why the student's job does not, the ready queue,
+/// and the scheduling rule.
 fn explanation(
     scene: &Scene,
     set: &JobSet,
@@ -207,7 +209,8 @@ fn explanation(
     }
 }
 
-/// Returns the name of the value by which `method` ranks jobs, followed by the description of its rule.
+/// Returns the name of the value by which `method` ranks jobs, followed by the description of its
+/// rule.
 fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
     let by_burst = |whole_job_label| {
         if set.settings.next_burst && set.has_io() {

@@ -1,4 +1,5 @@
-//! The dialog for choosing consensus protocols, and optionally one rule of each to break deliberately.
+//! The dialog for choosing consensus protocols, and optionally one rule of each to break
+//! deliberately.
 
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
@@ -19,7 +20,8 @@ pub struct Chooser {
 pub enum Toggle {
     /// Adds or removes the protocol with this key.
     Protocol(&'static str),
-    /// Selects a deliberate mistake for the protocol with this key. Mistakes are numbered from 1, and 0 means none.
+    /// Selects a deliberate mistake for the protocol with this key. Mistakes are numbered from 1,
+    /// and 0 means none.
     Mistake(&'static str, usize),
 }
 

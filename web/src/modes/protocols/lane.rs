@@ -1,4 +1,5 @@
-//! One protocol's lane in the comparison: its ring of replicas, its failover phases, and the tail of its log.
+//! One protocol's lane in the comparison: its ring of replicas, its failover phases, and the tail
+//! of its log.
 
 use crate::stage::ring::ring;
 use crate::state::{Command, Scene};
@@ -41,7 +42,8 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
     }
 }
 
-/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests are kept, so the run is identical.
+/// Returns the command that opens `lane` alone at its current time. The comparison's probe requests
+/// are kept, so the run is identical.
 pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     let mut config = lane.session().to_config();
     let scenario = &mut config.scenario;

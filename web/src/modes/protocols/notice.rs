@@ -1,4 +1,5 @@
-//! The notice above every view of a run whose consensus protocol deliberately breaks a rule. It cannot be dismissed.
+//! The notice above every view of a run whose consensus protocol deliberately breaks a rule. It
+//! cannot be dismissed.
 
 use crate::state::{Command, Scene};
 use switchyard_picture::numbers::format_time;

@@ -1,4 +1,5 @@
-//! The chart of a race lane: a Gantt chart of the running tasks, above a chart of the number waiting.
+//! The chart of a race lane: a Gantt chart of the running tasks, above a chart of the number
+//! waiting.
 
 use super::SharedAxes;
 use crate::widgets::drawing::drawing;
@@ -18,7 +19,8 @@ const TOTAL_HEIGHT_MAX: [u32; 5] = [160, 112, 88, 72, 64];
 /// The height of the queue's chart, with the gap above it.
 const QUEUE_CHART_HEIGHT: f64 = 28.0;
 
-/// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a single run.
+/// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a
+/// single run.
 pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
     lane.session()
         .spans()

@@ -1,4 +1,5 @@
-//! The charts of a load sweep: mean and 99th percentile turnaround against offered load, with a line for each lane and a marker where the winner changes. A table below repeats the numbers.
+//! The charts of a load sweep: mean and 99th percentile turnaround against offered load, with a
+//! line for each lane and a marker where the winner changes. A table below repeats the numbers.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -64,7 +65,8 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Htm
                     .map(|(_, mean)| *mean)
                     .fold(0.0, f64::max),
             );
-            // Span the whole planned range of loads, so that the axis stays fixed while results arrive.
+            // Span the whole planned range of loads, so that the axis stays fixed while results
+            // arrive.
             let span = (0.0, curves.points.last().map_or(load_max, |last| last.rho.max(load_max)));
             let scale =
                 LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }

@@ -1,4 +1,5 @@
-//! A chart of each race lane's cost against its p99, with the Pareto frontier: the lanes that no other lane beats in both.
+//! A chart of each race lane's cost against its p99, with the Pareto frontier: the lanes that no
+//! other lane beats in both.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -76,7 +77,8 @@ pub(super) fn chart(
                 { for winners().map(|index| html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> }) }
                 { scene.translate(verdict) }
             </p>
-            // The chart is hidden from screen readers, because the lanes' metrics hold the same data.
+            // The chart is hidden from screen readers, because the lanes' metrics hold the same
+            // data.
             <div class="frontier" data-testid="frontier" aria-hidden="true">
                 <small class="frontier-y"><span>{ format_seconds(p99_range[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ format_seconds(p99_range[0]) }</span></small>
                 <div>

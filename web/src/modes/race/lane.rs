@@ -1,4 +1,5 @@
-//! One lane of a race: its policy selectors, its chart, and the point at which it diverges from the first lane.
+//! One lane of a race: its policy selectors, its chart, and the point at which it diverges from the
+//! first lane.
 
 use super::{SharedAxes, bars};
 use crate::browser;
@@ -48,7 +49,8 @@ pub(super) fn head(
     };
     let name = scene.fill(Text::LaneName, &[&lane_letter(index).to_string()]);
     let remove = scene.fill(Text::RemoveLane, &[&lane_letter(index).to_string()]);
-    // A selector only lists the user's script while it is selected, so offer a button that restores it.
+    // A selector only lists the user's script while it is selected, so offer a button that restores
+    // it.
     let role = scripted_role(scene.frame.session().scenario());
     let lacks_script = role
         .is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
@@ -191,7 +193,8 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
     }
 }
 
-/// Returns a label that lists the lane's overrides and the policies in which it differs from the first lane. For the first lane, lists the policies in which all other lanes differ from it.
+/// Returns a label that lists the lane's overrides and the policies in which it differs from the
+/// first lane. For the first lane, lists the policies in which all other lanes differ from it.
 fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> String {
     let others = if index == 0 { &choices[1..] } else { &choices[..1] };
     let differing = choices[index]

@@ -1,4 +1,5 @@
-//! The metrics of a race: a small table for each lane, with the best values marked and each compared with the first lane.
+//! The metrics of a race: a small table for each lane, with the best values marked and each
+//! compared with the first lane.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -12,7 +13,8 @@ use switchyard_picture::wording::metrics::{
 };
 use yew::{Html, classes, html};
 
-/// Metrics and their verdict texts in order of priority, for races that do not show mean turnaround. The first metric in which the lanes differ decides.
+/// Metrics and their verdict texts in order of priority, for races that do not show mean
+/// turnaround. The first metric in which the lanes differ decides.
 const VERDICTS: [(&str, Text); 11] = [
     ("clients_failed", Text::VerdictFewest),
     ("detector_time", Text::VerdictQuickest),
@@ -151,7 +153,8 @@ impl MetricRow {
         })
     }
 
-    /// Returns the winning value and all values that are no better. A disqualified lane's better value is excluded.
+    /// Returns the winning value and all values that are no better. A disqualified lane's better
+    /// value is excluded.
     fn ranked(&self) -> impl Iterator<Item = f64> {
         let best =
             self.eligible_values().find(|(index, _)| self.best[*index]).map(|(_, value)| value);
@@ -174,7 +177,8 @@ fn lane_badges(indices: impl Iterator<Item = usize>) -> Html {
         .collect()
 }
 
-/// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all lanes finish it.
+/// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all
+/// lanes finish it.
 fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html> {
     let shares = shortfalls
         .iter()
@@ -194,7 +198,8 @@ fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html>
 
 fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]) -> Option<Html> {
     let is_ahead = |row: &MetricRow, index: usize| row.best[index] && shortfalls[index].is_none();
-    // A lane that leaves work unfinished may have the best value of a metric, but does not win with it.
+    // A lane that leaves work unfinished may have the best value of a metric, but does not win with
+    // it.
     let has_sound_winner = |row: &MetricRow| (0..row.best.len()).any(|index| is_ahead(row, index));
     let decides = |row: &MetricRow| row.is_decided() && has_sound_winner(row);
     let decided =
@@ -206,7 +211,8 @@ fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]
     Some(html! { <>{ lane_badges(winners) }{ scene.fill(text, &[&min, &max]) }</> })
 }
 
-/// Formats the lane's value relative to the first lane's, as a percentage or, if large, as a factor.
+/// Formats the lane's value relative to the first lane's, as a percentage or, if large, as a
+/// factor.
 fn relative_change(row: &MetricRow, index: usize) -> Option<String> {
     let first = (*row.values.first()?)?;
     let value = row.values[index]?;

@@ -1,4 +1,5 @@
-//! The load sweep tab of a race: its settings, its progress and its charts. The background worker runs the sweep.
+//! The load sweep tab of a race: its settings, its progress and its charts. The background worker
+//! runs the sweep.
 
 use super::curves;
 use crate::background::{SweepPlan, SweepStatus};

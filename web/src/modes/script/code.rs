@@ -1,6 +1,8 @@
 //! The code editor field: a transparent text area on top of a syntax-highlighted copy of its text.
 //!
-//! Both layers wrap identically and grow with the text, so neither scrolls and nothing has to be synchronised. The text area owns the text, which preserves the browser's undo, selection and input methods.
+//! Both layers wrap identically and grow with the text, so neither scrolls and nothing has to be
+//! synchronised. The text area owns the text, which preserves the browser's undo, selection and
+//! input methods.
 
 use crate::browser;
 use crate::shell::keyboard::key_name;
@@ -50,10 +52,12 @@ pub struct CodeField {
     text: Rc<str>,
     /// Whether `text` must be written into the text area.
     has_stale_area: bool,
-    /// The text before it was replaced, until the next edit. A series of examples keeps the text before the first.
+    /// The text before it was replaced, until the next edit. A series of examples keeps the text
+    /// before the first.
     replaced: Option<Rc<str>>,
     pause: Option<Timeout>,
-    /// Whether Tab indents. Tab moves the focus instead after Escape, or while the user is just tabbing through the page.
+    /// Whether Tab indents. Tab moves the focus instead after Escape, or while the user is just
+    /// tabbing through the page.
     tab_indents: Rc<std::cell::Cell<bool>>,
 }
 
@@ -99,7 +103,8 @@ impl Component for CodeField {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
         let new = cx.props();
-        // The source was replaced by an example, a file or an undo, and is not just the typed text coming back as a property.
+        // The source was replaced by an example, a file or an undo, and is not just the typed text
+        // coming back as a property.
         if new.source != old.source && new.source != self.text {
             self.replaced = self
                 .replaced
@@ -143,7 +148,8 @@ impl Component for CodeField {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        // A `value` would be written at every render, which ends a composition and the undo history.
+        // A `value` would be written at every render, which ends a composition and the undo
+        // history.
         if let Some(area) = self
             .area
             .cast::<HtmlTextAreaElement>()
@@ -253,7 +259,8 @@ fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
     select(&new, &edit.selection);
 }
 
-/// Inserts `text` at the selection. `execCommand` is deprecated, but is the only kind of edit that enters the browser's undo history.
+/// Inserts `text` at the selection. `execCommand` is deprecated, but is the only kind of edit that
+/// enters the browser's undo history.
 fn insert_as_typed(text: &str) -> Option<()> {
     let document = browser::document()?;
     let command: Function = Reflect::get(&document, &"execCommand".into()).ok()?.dyn_into().ok()?;

@@ -91,7 +91,8 @@ impl Component for Tests {
             1 => scene.translate(Text::CodeTestsOnce).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
         };
-        // Blurring the editor on mouse-down would clear the results and move the button away before the click completes.
+        // Blurring the editor on mouse-down would clear the results and move the button away before
+        // the click completes.
         let onmousedown = |event: yew::MouseEvent| event.prevent_default();
         let label = if self.timer.is_some() { Text::CodeRunning } else { Text::CodeRun };
         html! {

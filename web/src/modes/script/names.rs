@@ -1,4 +1,5 @@
-//! The reference panel of the script editor: sliders for the script's parameters, and the variables available to its role with their current values.
+//! The reference panel of the script editor: sliders for the script's parameters, and the variables
+//! available to its role with their current values.
 
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene, filter_callback};

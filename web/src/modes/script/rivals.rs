@@ -1,4 +1,5 @@
-//! The table that compares a script with built-in policies (its rivals). Their runs are computed in slices of a few milliseconds, so that the page stays responsive.
+//! The table that compares a script with built-in policies (its rivals). Their runs are computed in
+//! slices of a few milliseconds, so that the page stays responsive.
 
 use crate::browser;
 use crate::state::{Command, Scene};

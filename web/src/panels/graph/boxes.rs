@@ -16,7 +16,8 @@ const NAMED_VERTICAL: Sizes = Sizes { cell: (112, 28), layer_gap: 30, is_vertica
 /// Sizes for small boxes without names.
 const UNNAMED: Sizes =
     Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
-/// Factor by which a layout with names may overflow more than one without names and still be preferred.
+/// Factor by which a layout with names may overflow more than one without names and still be
+/// preferred.
 const NAMED_GROWTH_MAX: f64 = 2.2;
 /// Maximum displayed length of a task name, in characters.
 const TASK_NAME_MAX: usize = 9;
@@ -70,7 +71,8 @@ impl Boxes {
         }
     }
 
-    /// Renders, as one SVG path, the edges that match both flags: on the critical path, and dependency satisfied.
+    /// Renders, as one SVG path, the edges that match both flags: on the critical path, and
+    /// dependency satisfied.
     fn edges(&self, props: &Props, (critical, is_satisfied): (bool, bool)) -> Html {
         let lines = self.layers.lines().zip(&self.critical);
         let matching = lines.filter(|(line, is_critical)| {
@@ -130,7 +132,8 @@ impl Boxes {
         }
     }
 
-    /// Returns the key handler of a vertex: arrow keys focus a neighbour, and Enter or Space selects the task.
+    /// Returns the key handler of a vertex: arrow keys focus a neighbour, and Enter or Space
+    /// selects the task.
     fn key_handler(&self, props: &Props, index: usize) -> impl Fn(KeyboardEvent) + use<> {
         let props = props.clone();
         let [left, right, up, down] = self.layers.neighbours(index);

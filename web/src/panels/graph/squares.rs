@@ -1,4 +1,6 @@
-//! Draws a task graph that is too large for edges as columns of squares, grouped by level. Above `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or else the least advanced.
+//! Draws a task graph that is too large for edges as columns of squares, grouped by level. Above
+//! `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or
+//! else the least advanced.
 
 use super::{Props, State, VertexMark, available_size};
 use crate::state::{Command, Selected};
@@ -13,7 +15,8 @@ use yew::{Html, MouseEvent, classes, html};
 
 /// Number of tasks above which several tasks share a square.
 const SQUARES_MAX: usize = 5_000;
-/// Maximum number of bands (visually separate groups of squares). Deeper graphs put several levels in a band.
+/// Maximum number of bands (visually separate groups of squares). Deeper graphs put several levels
+/// in a band.
 const BANDS_MAX: usize = 250;
 /// Gap between squares, in pixels.
 const GAP: u32 = 2;
@@ -120,7 +123,8 @@ impl Squares {
         }
     }
 
-    /// Returns the SVG path data of the squares, with one path per combination of state and class colour.
+    /// Returns the SVG path data of the squares, with one path per combination of state and class
+    /// colour.
     fn paths(&self, props: &Props) -> BTreeMap<(State, u16), String> {
         let mut paths: BTreeMap<(State, u16), String> = BTreeMap::new();
         for cell in &self.cells {

@@ -7,7 +7,8 @@ use switchyard_picture::numbers::{format_decimal, format_seconds};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the histogram with markers at the median and 99th percentile. Each bar is an upper bound in seconds and a task count.
+/// Renders the histogram with markers at the median and 99th percentile. Each bar is an upper bound
+/// in seconds and a task count.
 pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else { return html! {} };
     let from = bucket(first.0);
@@ -66,7 +67,8 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     }
 }
 
-/// Returns the bucket index for a duration. Each range between two powers of two microseconds is split into two equal buckets.
+/// Returns the bucket index for a duration. Each range between two powers of two microseconds is
+/// split into two equal buckets.
 fn bucket(seconds: f64) -> i64 {
     let micros = ((seconds * 1e6 + 0.5) as u64).max(2);
     let exponent = i64::from(63 - micros.leading_zeros());

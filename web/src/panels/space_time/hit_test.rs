@@ -40,7 +40,8 @@ impl ArrowTarget {
 }
 
 impl SpaceTime {
-    /// Returns the event under the pointer. A hit on a message's line yields the event at the nearer end.
+    /// Returns the event under the pointer. A hit on a message's line yields the event at the
+    /// nearer end.
     pub(super) fn event_at(&self, cx: &Context<Self>, x: f64, y: f64) -> Option<Seq> {
         let canvas = Canvas::from_element(&self.canvas.cast::<HtmlCanvasElement>()?)?;
         let session = cx.props().frame.session();
@@ -61,7 +62,8 @@ impl SpaceTime {
         hits.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, seq)| seq)
     }
 
-    /// Returns the event at which keyboard navigation starts: the selected event, or else the latest one.
+    /// Returns the event at which keyboard navigation starts: the selected event, or else the
+    /// latest one.
     pub(super) fn initial_target(&self, cx: &Context<Self>) -> Option<Seq> {
         let scene = cx.props();
         let (first, end) = self.marks.range;
@@ -108,7 +110,8 @@ impl SpaceTime {
     }
 }
 
-/// Returns the distance from `point` to a line segment, and the position of the closest point as a fraction of the segment.
+/// Returns the distance from `point` to a line segment, and the position of the closest point as a
+/// fraction of the segment.
 fn distance(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length_squared = (dx * dx + dy * dy).max(1e-9);

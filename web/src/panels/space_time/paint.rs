@@ -1,6 +1,8 @@
-//! Paints the space-time diagram on its canvas. The whole canvas is repainted, but only on a change such as a new time or highlighted event.
+//! Paints the space-time diagram on its canvas. The whole canvas is repainted, but only on a change
+//! such as a new time or highlighted event.
 //!
-//! Lines of the same style are batched into one path, so a thousand messages need only a few strokes.
+//! Lines of the same style are batched into one path, so a thousand messages need only a few
+//! strokes.
 
 use crate::widgets::colour::Colours;
 use std::collections::BTreeMap;
@@ -51,7 +53,8 @@ pub struct Canvas {
     pub height: f64,
 }
 
-/// A line style: colour, width in quarter pixels, opacity in percent, and whether the line is dashed.
+/// A line style: colour, width in quarter pixels, opacity in percent, and whether the line is
+/// dashed.
 type Style<'a> = (&'a str, u8, u8, bool);
 
 impl Canvas {
@@ -204,7 +207,8 @@ impl Canvas {
         }
     }
 
-    /// Shades the light cone: on each lane, everything up to the last event of the causal past and from the first event of the causal future.
+    /// Shades the light cone: on each lane, everything up to the last event of the causal past and
+    /// from the first event of the causal future.
     fn cone(&self, colours: &Colours, picture: &Picture, cone: &Cone) {
         let lane_height = self.lane_height(picture.rows);
         let mut past = BTreeMap::new();
@@ -265,7 +269,8 @@ impl Canvas {
         self.stroke((&colours.bad, 8, 100, false));
     }
 
-    /// Returns `[x1, y1, x2, y2]` for a message's line. The line of a lost message stops at three quarters of its length, where the cross is drawn.
+    /// Returns `[x1, y1, x2, y2]` for a message's line. The line of a lost message stops at three
+    /// quarters of its length, where the cross is drawn.
     pub fn line_endpoints(&self, picture: &Picture, line: &Line) -> [f64; 4] {
         let x1 = self.x(&picture.window, line.times.0);
         let y1 = self.y(picture.rows, line.rows.0);
@@ -392,7 +397,8 @@ impl Canvas {
         self.context.fill_rect(x - 1.0, AXIS_HEIGHT, 2.0, height);
     }
 
-    /// Paints the chain of causes as connected rings, and circles the highlighted and selected events.
+    /// Paints the chain of causes as connected rings, and circles the highlighted and selected
+    /// events.
     fn cause_chain(&self, colours: &Colours, picture: &Picture) {
         let position = |seq: Seq| {
             let event = picture.trace.get(seq)?;

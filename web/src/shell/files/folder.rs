@@ -12,7 +12,8 @@ const DEPTH_MAX: usize = 6;
 /// Maximum number of directory entries to visit.
 const ENTRIES_MAX: usize = 10 * FILES_MAX;
 
-/// Returns the dropped entries if they include a folder. The browser provides entries only during the drop event.
+/// Returns the dropped entries if they include a folder. The browser provides entries only during
+/// the drop event.
 pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     let items = get(data, "items").unchecked_into::<Array>();
     let entries: Vec<JsValue> = items
@@ -23,7 +24,8 @@ pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     entries.iter().any(is_folder).then_some(entries)
 }
 
-/// Returns the YAML and JSON files under `entries`, skipping hidden ones, or `None` if there are too many entries.
+/// Returns the YAML and JSON files under `entries`, skipping hidden ones, or `None` if there are
+/// too many entries.
 pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
     let mut pending: Vec<(JsValue, usize)> = entries.into_iter().map(|entry| (entry, 0)).collect();
     let mut found = Vec::new();
@@ -62,7 +64,8 @@ fn call_method(object: &JsValue, method: &str) -> Option<JsValue> {
     call(object, method, &JsValue::UNDEFINED, &JsValue::UNDEFINED)
 }
 
-/// Calls a method that takes a success and an error callback. Returns the success value, or `None` on error.
+/// Calls a method that takes a success and an error callback. Returns the success value, or `None`
+/// on error.
 async fn call_with_callbacks(object: &JsValue, method: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |resolve, reject| {
         if call(object, method, &resolve, &reject).is_none() {

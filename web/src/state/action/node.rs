@@ -19,7 +19,8 @@ pub(super) fn on_worker(
     allowed_command(context, input(worker.name.clone()))
 }
 
-/// Returns the command that applies `input` to the selected worker or control node, if the session allows it.
+/// Returns the command that applies `input` to the selected worker or control node, if the session
+/// allows it.
 pub(super) fn on_node(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
@@ -45,7 +46,8 @@ pub(super) fn lying_disk(context: &ActionContext, writes: u32) -> Result<Command
     on_replica(context, |node| Input::LyingDisk { node, writes })
 }
 
-/// Isolates the selected site. A control node is cut off only from its peers, so workers and the gateway still reach it. Any other site is cut off from all sites.
+/// Isolates the selected site. A control node is cut off only from its peers, so workers and the
+/// gateway still reach it. Any other site is cut off from all sites.
 pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
     if !matches!(context.selected, Selected::Replica(_)) {
         return allowed_command(context, Input::Isolate(selected_site(context)?));
@@ -120,7 +122,8 @@ pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a Co
     node.ok_or_else(|| context.lang.translate(Text::SelectReplicaFirst).to_owned())
 }
 
-/// Slows the selected node: a worker runs at half speed, and a control node gets a processing delay.
+/// Slows the selected node: a worker runs at half speed, and a control node gets a processing
+/// delay.
 pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
     let slow = match context.selected {
         Selected::Replica(_) => {
@@ -183,7 +186,8 @@ pub(super) fn add_worker(context: &ActionContext) -> Result<Command, String> {
     allowed_command(context, Input::AddNode(spec))
 }
 
-/// Starts a joint-consensus membership change. `change` derives the new voters from the leader's voters and the selected control node.
+/// Starts a joint-consensus membership change. `change` derives the new voters from the leader's
+/// voters and the selected control node.
 pub(super) fn joint_change(
     context: &ActionContext,
     change: fn(ReplicaSet, &ControlView) -> ReplicaSet,

@@ -20,7 +20,8 @@ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError>
     import_runs(lang, files).await
 }
 
-/// Saves the runs in `files`, each given as a name and the result of reading it. Returns a localised summary.
+/// Saves the runs in `files`, each given as a name and the result of reading it. Returns a
+/// localised summary.
 ///
 /// # Errors
 /// Returns an error if the runs cannot be stored, in which case none is saved.

@@ -1,6 +1,8 @@
-//! The `IndexedDB` database of saved runs. Metadata and links are in separate object stores, so listing runs reads no links.
+//! The `IndexedDB` database of saved runs. Metadata and links are in separate object stores, so
+//! listing runs reads no links.
 //!
-//! Each transaction issues all its requests before awaiting anything, so the browser cannot commit it early. Browser failures become a [`StorageError`], which can be shown to the user.
+//! Each transaction issues all its requests before awaiting anything, so the browser cannot commit
+//! it early. Browser failures become a [`StorageError`], which can be shown to the user.
 
 use super::file::ImportedRun;
 use super::{RUNS_MAX, SavedRun, free_name, fresh_id};
@@ -183,7 +185,8 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
     Ok(name)
 }
 
-/// Saves imported runs, skipping those already stored with the same name and link. Returns the number added.
+/// Saves imported runs, skipping those already stored with the same name and link. Returns the
+/// number added.
 ///
 /// # Errors
 /// Returns an error if there would be too many runs or storage fails. No run is then saved.
@@ -251,7 +254,8 @@ async fn transact(
     }
 }
 
-/// Extracts the exception behind a failed transaction. A request's error event bubbles up to its transaction, where `idb` reports the request as an unexpected type.
+/// Extracts the exception behind a failed transaction. A request's error event bubbles up to its
+/// transaction, where `idb` reports the request as an unexpected type.
 fn storage_error(error: &Error) -> StorageError {
     let exception = match error {
         Error::UnexpectedJsType(_, request) => request

@@ -1,4 +1,6 @@
-//! Detects open tabs with Web Locks. Each tab holds a lock named after its ID, which the browser releases when the tab closes or crashes. If locks are unavailable, as without HTTPS, all tabs count as closed. At worst the page then offers to restore a run that another tab still has.
+//! Detects open tabs with Web Locks. Each tab holds a lock named after its ID, which the browser
+//! releases when the tab closes or crashes. If locks are unavailable, as without HTTPS, all tabs
+//! count as closed. At worst the page then offers to restore a run that another tab still has.
 
 use js_sys::{Array, Function, Promise, Reflect};
 use std::collections::BTreeSet;
@@ -25,7 +27,8 @@ pub fn hold_tab_lock(id: &str) {
     let forever = Closure::once_into_js(|| Promise::new(&mut |_, _| {}));
     // The call fails if locks are unavailable, and the tab then counts as closed.
     if let Ok(request) = request_lock(&format!("{PREFIX}{id}"), forever.unchecked_ref()) {
-        // A rejection also means that locks are unavailable. Await it to avoid an unhandled rejection warning.
+        // A rejection also means that locks are unavailable. Await it to avoid an unhandled
+        // rejection warning.
         wasm_bindgen_futures::spawn_local(async move { drop(JsFuture::from(request).await) });
     }
 }

@@ -1,4 +1,5 @@
-//! Per-node arrays of flags and free resources that decisions scan, and accessors for the rest of the state.
+//! Per-node arrays of flags and free resources that decisions scan, and accessors for the rest of
+//! the state.
 
 use super::{Bound, Cluster, NodeId, PodId, Template, TemplateId};
 use crate::kube::demand::{CPU, MEMORY, ResourceId};
@@ -16,12 +17,14 @@ use std::sync::Arc;
 pub(in crate::kube) struct ResourceUsage {
     pub(in crate::kube) allocatable: i64,
     pub(in crate::kube) requested: i64,
-    /// The requested amount, including defaults for containers that specify no CPU or memory request.
+    /// The requested amount, including defaults for containers that specify no CPU or memory
+    /// request.
     pub(in crate::kube) nonzero_requested: i64,
 }
 
 impl ResourceUsage {
-    /// Returns the unrequested amount. It can be negative, because pods stay on a node that shrinks.
+    /// Returns the unrequested amount. It can be negative, because pods stay on a node that
+    /// shrinks.
     pub(in crate::kube) fn free(&self) -> i64 {
         self.allocatable - self.requested
     }
@@ -146,7 +149,8 @@ impl Cluster {
         self.by_label.candidates(selector)
     }
 
-    /// Returns a superset of the templates that select `pod` or that it selects, through an affinity term or a hard spread constraint, in ID order.
+    /// Returns a superset of the templates that select `pod` or that it selects, through an
+    /// affinity term or a hard spread constraint, in ID order.
     #[doc(hidden)]
     pub fn related_templates(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         self.by_label.related(pod)
@@ -157,7 +161,8 @@ impl Cluster {
         self.topologies[key].get_or_init(|| Domains::new(self, key))
     }
 
-    /// Returns the distinct values of label `key` on `nodes`. Some template must use `key` as a topology key.
+    /// Returns the distinct values of label `key` on `nodes`. Some template must use `key` as a
+    /// topology key.
     #[doc(hidden)]
     pub fn domain_values(
         &self,
@@ -173,7 +178,8 @@ impl Cluster {
             .map(|domain| domains.value(domain))
     }
 
-    /// Returns, for each node, the ID of the first node with the same taints and the same `unschedulable` flag.
+    /// Returns, for each node, the ID of the first node with the same taints and the same
+    /// `unschedulable` flag.
     pub(in crate::kube) fn taint_classes(&self) -> &[u32] {
         self.taint_classes.get_or_init(|| {
             let mut classes = vec![0; self.node_id_count()];
@@ -197,7 +203,8 @@ impl Cluster {
         self.namespaces.get(namespace)
     }
 
-    /// Returns the nodes that have the tagged `image`, in ID order and with the image's size on each, or `None` if no node has it.
+    /// Returns the nodes that have the tagged `image`, in ID order and with the image's size on
+    /// each, or `None` if no node has it.
     pub(in crate::kube) fn nodes_with_image(&self, image: &str) -> Option<&[(NodeId, i64)]> {
         self.images.get(image).map(Vec::as_slice)
     }

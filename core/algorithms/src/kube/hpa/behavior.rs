@@ -1,8 +1,15 @@
 //! Scaling behaviour: the bounds, policies and stabilisation that turn recommendations into steps.
 //!
-//! The autoscaler scales up only to the lowest recommendation in the stabilisation window, and down only to the highest. By default the window is empty for scaling up and 5 minutes for scaling down. A policy limits the change per period to a number of pods, or to a percentage of the pods at the start of the period. Pods already added or removed in the period count towards the limit.
+//! The autoscaler scales up only to the lowest recommendation in the stabilisation window, and down
+//! only to the highest. By default the window is empty for scaling up and 5 minutes for scaling
+//! down. A policy limits the change per period to a number of pods, or to a percentage of the pods
+//! at the start of the period. Pods already added or removed in the period count towards the limit.
 //!
-//! This is the rule of upstream Kubernetes for an autoscaler that has a `behavior` field, even an empty one. Without the field, upstream scales up to at most max(2n, 4) per evaluation: 1, 4, 8, 16, whereas this module's defaults give 1, 5, 10, 20. This module computes percentages exactly and upstream uses doubles, so a step may differ by 1 pod: 50 plus 10 % is 55 in this module and 56 upstream.
+//! This is the rule of upstream Kubernetes for an autoscaler that has a `behavior` field, even an
+//! empty one. Without the field, upstream scales up to at most max(2n, 4) per evaluation: 1, 4, 8,
+//! 16, whereas this module's defaults give 1, 5, 10, 20. This module computes percentages exactly
+//! and upstream uses doubles, so a step may differ by 1 pod: 50 plus 10 % is 55 in this module and
+//! 56 upstream.
 
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -50,7 +57,8 @@ pub struct Behavior {
 }
 
 impl Behavior {
-    /// Returns the Kubernetes default for scaling up: 4 pods or 100 % every 15 s, whichever is more.
+    /// Returns the Kubernetes default for scaling up: 4 pods or 100 % every 15 s, whichever is
+    /// more.
     pub fn up() -> Self {
         let period = Duration::from_secs(15);
         let policies = vec![
@@ -60,7 +68,8 @@ impl Behavior {
         Self { stabilization: Duration::ZERO, select: Select::Max, policies }
     }
 
-    /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation window of 5 minutes.
+    /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation
+    /// window of 5 minutes.
     pub fn down() -> Self {
         let policies =
             vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
@@ -94,9 +103,11 @@ pub struct Autoscaler {
     pub up: Behavior,
     /// The limits on scaling down.
     pub down: Behavior,
-    /// Recent recommendations. Invariant: oldest first, and none is older than the longer stabilisation window.
+    /// Recent recommendations. Invariant: oldest first, and none is older than the longer
+    /// stabilisation window.
     recommendations: VecDeque<(Time, u32)>,
-    /// Recent changes in the replica count, positive for scaling up. Invariant: oldest first, and none is older than the longest policy period.
+    /// Recent changes in the replica count, positive for scaling up. Invariant: oldest first, and
+    /// none is older than the longest policy period.
     changes: VecDeque<(Time, i64)>,
 }
 
@@ -108,7 +119,8 @@ impl Autoscaler {
         Self { min, max, up: Behavior::up(), down: Behavior::down(), recommendations, changes }
     }
 
-    /// Computes the new desired replica count from the `current` one and the count `recommended` by the metrics. Assumes that the caller applies the change.
+    /// Computes the new desired replica count from the `current` one and the count `recommended` by
+    /// the metrics. Assumes that the caller applies the change.
     pub fn step(&mut self, now: Time, current: u32, recommended: u32) -> Step {
         let stabilized = self.stabilize(now, current, recommended);
         let desired = self.limit(now, current, stabilized).min(self.max).max(self.min);
@@ -197,7 +209,8 @@ impl Autoscaler {
 mod tests {
     use super::*;
 
-    /// Returns the desired count after each of `recommendations`, applied 15 seconds apart and starting from `current` pods.
+    /// Returns the desired count after each of `recommendations`, applied 15 seconds apart and
+    /// starting from `current` pods.
     fn run(autoscaler: &mut Autoscaler, mut current: u32, recommendations: &[u32]) -> Vec<u32> {
         let mut steps = Vec::new();
         for (index, recommended) in recommendations.iter().enumerate() {

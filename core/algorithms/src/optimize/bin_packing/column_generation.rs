@@ -1,6 +1,14 @@
-//! Column generation for bin packing: solves the linear relaxation over all bin patterns, and rounds its solution to packings.
+//! Column generation for bin packing: solves the linear relaxation over all bin patterns, and
+//! rounds its solution to packings.
 //!
-//! Gilmore and Gomory, *A Linear Programming Approach to the Cutting-Stock Problem* (1961). A pattern is one way to fill a bin, and a kind is a group of items of equal size. The program starts with a few patterns, and a knapsack over its dual prices finds the most valuable missing one. When no pattern improves it, the program's value, rounded up, is a lower bound. The bound is computed from integer-rounded prices and an exact knapsack (Farley, 1990), so floating-point errors cannot invalidate it. To get a packing, the search fixes the most used patterns and solves again for the remaining items. If that fails, limited discrepancy search tries other patterns (Harvey and Ginsberg, 1995).
+//! Gilmore and Gomory, *A Linear Programming Approach to the Cutting-Stock Problem* (1961). A
+//! pattern is one way to fill a bin, and a kind is a group of items of equal size. The program
+//! starts with a few patterns, and a knapsack over its dual prices finds the most valuable missing
+//! one. When no pattern improves it, the program's value, rounded up, is a lower bound. The bound
+//! is computed from integer-rounded prices and an exact knapsack (Farley, 1990), so floating-point
+//! errors cannot invalidate it. To get a packing, the search fixes the most used patterns and
+//! solves again for the remaining items. If that fails, limited discrepancy search tries other
+//! patterns (Harvey and Ginsberg, 1995).
 
 use super::bounds::kinds_bound;
 use super::{ItemKinds, Pattern};
@@ -32,7 +40,8 @@ struct Relaxation {
     bound: usize,
 }
 
-/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the number of bins.
+/// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the
+/// number of bins.
 pub(super) fn round(
     kinds: &ItemKinds,
     best_bins: usize,
@@ -53,7 +62,8 @@ pub(super) fn round(
     (None, bound)
 }
 
-/// Packs all of `kinds` by appending patterns to `bins`. Returns `false` if it finds no packing within `max_bins` bins.
+/// Packs all of `kinds` by appending patterns to `bins`. Returns `false` if it finds no packing
+/// within `max_bins` bins.
 fn dive(
     mut kinds: ItemKinds,
     max_bins: usize,
@@ -181,7 +191,8 @@ impl<'a> Program<'a> {
         Self { kinds, rows, basis, multiplicities, inverse, prices }
     }
 
-    /// Returns the pattern in `pool` with the highest dual value that the remaining items can fill, if that value exceeds one bin.
+    /// Returns the pattern in `pool` with the highest dual value that the remaining items can fill,
+    /// if that value exceeds one bin.
     fn best_pooled_pattern(&self, pool: &Pool, meter: &mut StepMeter) -> Option<Pattern> {
         meter.spend((pool.len() * self.rows.len()) as u64 / 4);
         let dual_value = |pattern: &&Pattern| {
@@ -200,7 +211,8 @@ impl<'a> Program<'a> {
         Some(self.rows.iter().map(|&kind| pattern[kind]).collect())
     }
 
-    /// Returns the highest value of any pattern at `prices`, and that pattern. Returns `None` if the knapsack search gives up.
+    /// Returns the highest value of any pattern at `prices`, and that pattern. Returns `None` if
+    /// the knapsack search gives up.
     fn best_pattern(&self, prices: &[u64], meter: &mut StepMeter) -> Option<(u64, Pattern)> {
         let mut weights = Vec::new();
         let mut profits = Vec::new();
@@ -224,7 +236,8 @@ impl<'a> Program<'a> {
         Some((best.value as u64, pattern))
     }
 
-    /// Returns Farley's lower bound: the total price of all items divided by `value`, the highest value of any pattern.
+    /// Returns Farley's lower bound: the total price of all items divided by `value`, the highest
+    /// value of any pattern.
     fn farley_bound(&self, prices: &[u64], value: u64) -> usize {
         let counts = self.rows.iter().map(|&kind| u128::from(self.kinds.count[kind]));
         let dual_value: u128 =

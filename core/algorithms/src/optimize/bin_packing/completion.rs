@@ -1,19 +1,24 @@
 //! Bin completion: decides, bin by bin, whether items fit into a given number of bins.
 //!
-//! Korf, *An Improved Algorithm for Optimal Bin Packing* (2003). The largest remaining item opens a bin. The search tries every filling of that bin, fullest first, that stays within the total waste allowed. A filling is dominated, and skipped, if a larger remaining item could replace one or two of its items, since that exchange never harms a packing. Failed states are memoised.
+//! Korf, *An Improved Algorithm for Optimal Bin Packing* (2003). The largest remaining item opens a
+//! bin. The search tries every filling of that bin, fullest first, that stays within the total
+//! waste allowed. A filling is dominated, and skipped, if a larger remaining item could replace one
+//! or two of its items, since that exchange never harms a packing. Failed states are memoised.
 
 use super::bounds::kinds_bound;
 use super::{ItemKinds, Pattern};
 use crate::optimize::StepMeter;
 use std::collections::BTreeSet;
 
-/// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove infeasibility.
+/// Maximum number of fillings tried for one bin. If it is exceeded, the search can no longer prove
+/// infeasibility.
 const FILLINGS_MAX: usize = 20_000;
 
 /// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 200_000;
 
-/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do, `Some(None)` if they provably do not, and `None` if the search gave up.
+/// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do,
+/// `Some(None)` if they provably do not, and `None` if the search gave up.
 pub(super) fn complete(
     kinds: &ItemKinds,
     bins: usize,
@@ -49,7 +54,8 @@ struct Completion<'a> {
 }
 
 impl Completion<'_> {
-    /// Tries to pack the remaining items into `bins_left` bins with at most `allowed_waste` unused in total. Returns whether it succeeded.
+    /// Tries to pack the remaining items into `bins_left` bins with at most `allowed_waste` unused
+    /// in total. Returns whether it succeeded.
     fn fill(&mut self, bins_left: usize, allowed_waste: i64, meter: &mut StepMeter) -> bool {
         let Some(largest) = self.remaining.iter().position(|&count| count > 0) else { return true };
         if !meter.spend(20 * self.remaining.len() as u64) {
@@ -88,7 +94,8 @@ impl Completion<'_> {
         false
     }
 
-    /// Returns the fillings of a bin with kind `largest` and smaller kinds, each with its waste. The fullest come first, and ties go to the filling with larger items.
+    /// Returns the fillings of a bin with kind `largest` and smaller kinds, each with its waste.
+    /// The fullest come first, and ties go to the filling with larger items.
     fn fillings(
         &mut self,
         largest: usize,
@@ -158,7 +165,8 @@ impl OpenBin<'_> {
         self.contents[kind] = before;
     }
 
-    /// Returns whether a remaining item could be added, or could replace one or two items of no greater total size.
+    /// Returns whether a remaining item could be added, or could replace one or two items of no
+    /// greater total size.
     fn is_dominated(&self, free: i64) -> bool {
         let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.contents[kind] > 0);
         let can_replace = |larger: i64, removed: i64| removed <= larger && larger - removed <= free;
@@ -200,7 +208,8 @@ mod tests {
         })
     }
 
-    /// Calls `complete` directly, because the linear program would leave it nothing to refute in small cases.
+    /// Calls `complete` directly, because the linear program would leave it nothing to refute in
+    /// small cases.
     #[test]
     fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");

@@ -1,6 +1,10 @@
-//! Branching on the order of two operations, until a schedule within the deadline (the horizon) is found or proved impossible.
+//! Branching on the order of two operations, until a schedule within the deadline (the horizon) is
+//! found or proved impossible.
 //!
-//! The search branches on the pair with the smallest product of the slacks of its two orders. That product is taken relative to the pair's total processing time and to the number of conflicts on its machine so far (weights as in Boussemart et al., 2004). Alternate calls first try the order of the best schedule, or the order with more slack.
+//! The search branches on the pair with the smallest product of the slacks of its two orders. That
+//! product is taken relative to the pair's total processing time and to the number of conflicts on
+//! its machine so far (weights as in Boussemart et al., 2004). Alternate calls first try the order
+//! of the best schedule, or the order with more slack.
 
 use super::windows::{Mark, Windows};
 use super::{Schedule, Shop};
@@ -112,7 +116,8 @@ mod tests {
     use crate::optimize::job_shop::Operation;
     use switchyard_base::rng::Rng;
 
-    /// Returns the minimum makespan, by trying every order in which the operations can be scheduled.
+    /// Returns the minimum makespan, by trying every order in which the operations can be
+    /// scheduled.
     fn brute_force(
         jobs: &[Vec<Operation>],
         next_step: &mut [usize],
@@ -137,7 +142,8 @@ mod tests {
         if best == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { best }
     }
 
-    /// Starts from a fully sequential schedule and skips the tabu search, which would solve small shops at once.
+    /// Starts from a fully sequential schedule and skips the tabu search, which would solve small
+    /// shops at once.
     #[test]
     fn branching_alone_finds_the_optimum() {
         let mut rng = Rng::stream(1, "branch");

@@ -3,7 +3,8 @@
 use super::{Schedule, Shop};
 use switchyard_base::order::Sort as _;
 
-/// An acyclic order of the operations on every machine, with the longest paths in the resulting precedence graph.
+/// An acyclic order of the operations on every machine, with the longest paths in the resulting
+/// precedence graph.
 #[derive(Clone)]
 pub(super) struct Sequence<'a> {
     pub(super) shop: &'a Shop,
@@ -56,7 +57,8 @@ impl<'a> Sequence<'a> {
         sequence
     }
 
-    /// Creates the sequence that orders each machine's operations by their start times in `schedule`.
+    /// Creates the sequence that orders each machine's operations by their start times in
+    /// `schedule`.
     pub(super) fn from_schedule(shop: &'a Shop, schedule: &Schedule) -> Self {
         let mut order = shop.by_machine.clone();
         for order in &mut order {
@@ -65,7 +67,9 @@ impl<'a> Sequence<'a> {
         Self::from_order(shop, order)
     }
 
-    /// Builds an active schedule with the algorithm of Giffler and Thompson (1960). Each step finds the operation that could end first, and `choose` picks one of the operations that could start on its machine before that end.
+    /// Builds an active schedule with the algorithm of Giffler and Thompson (1960). Each step finds
+    /// the operation that could end first, and `choose` picks one of the operations that could
+    /// start on its machine before that end.
     pub(super) fn dispatched(shop: &'a Shop, choose: &mut dyn FnMut(&Ready) -> usize) -> Self {
         let mut work_left = shop.time.clone();
         for operation in (0..shop.len()).rev() {
@@ -130,7 +134,8 @@ impl<'a> Sequence<'a> {
         }
     }
 
-    /// Moves the operation at index `from` in the order of `machine` to index `to`. The caller must avoid cycles, and call `compute_paths` afterwards.
+    /// Moves the operation at index `from` in the order of `machine` to index `to`. The caller must
+    /// avoid cycles, and call `compute_paths` afterwards.
     pub(super) fn shift(&mut self, machine: usize, from: usize, to: usize) {
         let low = from.min(to);
         let high = from.max(to);
@@ -144,7 +149,8 @@ impl<'a> Sequence<'a> {
         }
     }
 
-    /// Computes `head`, `tail` and `makespan`. Returns `false` if the order has a cycle, in which case they are invalid.
+    /// Computes `head`, `tail` and `makespan`. Returns `false` if the order has a cycle, in which
+    /// case they are invalid.
     pub(super) fn compute_paths(&mut self) -> bool {
         self.topological_order.clear();
         for operation in 0..self.shop.len() {
@@ -188,7 +194,8 @@ impl<'a> Sequence<'a> {
         operation.map_or(0, |operation| self.head[operation] + self.shop.time[operation])
     }
 
-    /// Returns the longest path from the start of `operation` to the end of the schedule, or 0 for `None`.
+    /// Returns the longest path from the start of `operation` to the end of the schedule, or 0 for
+    /// `None`.
     #[inline]
     pub(super) fn time_with_tail(&self, operation: Option<usize>) -> i64 {
         operation.map_or(0, |operation| self.shop.time[operation] + self.tail[operation])

@@ -1,6 +1,13 @@
-//! Tabu search: moves to the best neighbouring schedule that is not forbidden, even when it is worse.
+//! Tabu search: moves to the best neighbouring schedule that is not forbidden, even when it is
+//! worse.
 //!
-//! Nowicki and Smutnicki, *A Fast Taboo Search Algorithm for the Job Shop Problem* (1996). Only a change on the critical path can help. A block is a run of critical operations on one machine; a move takes an operation to an end of its block, or an end operation into the block (Balas and Vazacopoulos, 1998; Zhang et al., 2007). A neighbour's makespan is only estimated, from the longest paths through the moved operations (Taillard, 1994). A pair that was just reversed may not be reversed again for a few moves. After many moves without improvement, a new walk starts near the best schedule or from a random one.
+//! Nowicki and Smutnicki, *A Fast Taboo Search Algorithm for the Job Shop Problem* (1996). Only a
+//! change on the critical path can help. A block is a run of critical operations on one machine; a
+//! move takes an operation to an end of its block, or an end operation into the block (Balas and
+//! Vazacopoulos, 1998; Zhang et al., 2007). A neighbour's makespan is only estimated, from the
+//! longest paths through the moved operations (Taillard, 1994). A pair that was just reversed may
+//! not be reversed again for a few moves. After many moves without improvement, a new walk starts
+//! near the best schedule or from a random one.
 
 use super::schedule::Sequence;
 use super::{Schedule, Shop};
@@ -13,14 +20,16 @@ const STAGNATION_MAX: u32 = 5_000;
 /// The interval, in walks, at which a walk starts from a random schedule instead of near the best.
 const RESTART_EVERY: u32 = 4;
 
-/// The minimum number of moves for which a reversal is forbidden. The actual tenure is random, up to twice as long.
+/// The minimum number of moves for which a reversal is forbidden. The actual tenure is random, up
+/// to twice as long.
 const TENURE: u32 = 5;
 
 /// A perturbation attempts this many swaps, plus a random number below `EXTRA_SWAPS`.
 const SWAPS_MIN: u64 = 10;
 const EXTRA_SWAPS: u64 = 20;
 
-/// Consecutive operations of a critical path on one machine, at positions `first..=last` of its order.
+/// Consecutive operations of a critical path on one machine, at positions `first..=last` of its
+/// order.
 #[derive(Clone, Copy)]
 struct Block {
     machine: usize,
@@ -135,7 +144,8 @@ impl<'a> Tabu<'a> {
         }
     }
 
-    /// Returns the move with the lowest estimate among those that are allowed or would beat `best_makespan`. If there is none, returns a random move.
+    /// Returns the move with the lowest estimate among those that are allowed or would beat
+    /// `best_makespan`. If there is none, returns a random move.
     fn next_move(
         &mut self,
         sequence: &Sequence,
@@ -226,7 +236,8 @@ fn swapped_pairs(sequence: &Sequence, candidate: Move) -> impl Iterator<Item = (
     others.iter().map(move |&other| if forward { (other, moved) } else { (moved, other) })
 }
 
-/// Returns the moves of any operation to an end of the block, and of an end operation into the block.
+/// Returns the moves of any operation to an end of the block, and of an end operation into the
+/// block.
 fn moves_of(Block { machine, first, last }: Block) -> impl Iterator<Item = Move> {
     let to_an_end = (first..last)
         .map(move |from| (from, last))
@@ -235,7 +246,9 @@ fn moves_of(Block { machine, first, last }: Block) -> impl Iterator<Item = Move>
     to_an_end.chain(from_an_end).map(move |(from, to)| Move { machine, from, to })
 }
 
-/// Returns whether `candidate` is certain not to create a cycle. A forward move creates one only if a path leads from the moved operation's job successor to the target, which the longest-path lengths can rule out. A backward move is symmetric.
+/// Returns whether `candidate` is certain not to create a cycle. A forward move creates one only if
+/// a path leads from the moved operation's job successor to the target, which the longest-path
+/// lengths can rule out. A backward move is symmetric.
 fn is_acyclic(sequence: &Sequence, candidate: Move) -> bool {
     let order = &sequence.order[candidate.machine];
     let moved = order[candidate.from];
@@ -253,7 +266,8 @@ fn is_acyclic(sequence: &Sequence, candidate: Move) -> bool {
     }
 }
 
-/// Estimates the makespan after `candidate` as the longest path through the shifted operations, assuming that all other times stay the same.
+/// Estimates the makespan after `candidate` as the longest path through the shifted operations,
+/// assuming that all other times stay the same.
 fn estimate(sequence: &Sequence, candidate: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
     let shop = sequence.shop;
     let order = &sequence.order[candidate.machine];

@@ -1,6 +1,10 @@
-//! Time windows: the earliest start and latest end of each operation, if all must finish by a horizon.
+//! Time windows: the earliest start and latest end of each operation, if all must finish by a
+//! horizon.
 //!
-//! An operation's head is its earliest start, and its tail is the minimum time needed after it ends. Both are propagated along jobs, along decided machine orders, and by edge finding. If one order of two operations on a machine cannot meet the horizon, the other order is fixed. All changes are logged, so that a search can undo them.
+//! An operation's head is its earliest start, and its tail is the minimum time needed after it
+//! ends. Both are propagated along jobs, along decided machine orders, and by edge finding. If one
+//! order of two operations on a machine cannot meet the horizon, the other order is fixed. All
+//! changes are logged, so that a search can undo them.
 
 use super::Shop;
 use super::edge_finding::{MACHINE_OPERATIONS_MAX, Row, raise_heads};
@@ -20,7 +24,8 @@ pub(super) struct Windows<'a> {
     horizon: i64,
     pub(super) head: Vec<i64>,
     pub(super) tail: Vec<i64>,
-    /// The operations decided to follow each operation on its machine, as a bit set of `position` values.
+    /// The operations decided to follow each operation on its machine, as a bit set of `position`
+    /// values.
     successors: Vec<u64>,
     /// The index of each operation in its machine's list in `Shop::by_machine`.
     position: Vec<usize>,
@@ -37,7 +42,8 @@ pub(super) struct Windows<'a> {
 pub(super) struct Mark(usize);
 
 impl<'a> Windows<'a> {
-    /// Creates windows with no horizon. Returns `None` if a machine has more than `MACHINE_OPERATIONS_MAX` operations.
+    /// Creates windows with no horizon. Returns `None` if a machine has more than
+    /// `MACHINE_OPERATIONS_MAX` operations.
     pub(super) fn new(shop: &'a Shop) -> Option<Self> {
         if shop.by_machine.iter().any(|operations| operations.len() > MACHINE_OPERATIONS_MAX) {
             return None;
@@ -47,7 +53,8 @@ impl<'a> Windows<'a> {
         for operations in &shop.by_machine {
             for (index, &operation) in operations.iter().enumerate() {
                 position[operation] = index;
-                // Operations of one job on the same machine keep their job order. `operations` is sorted by index.
+                // Operations of one job on the same machine keep their job order. `operations` is
+                // sorted by index.
                 for (later, &other) in operations.iter().enumerate().skip(index + 1) {
                     if (operation..other).all(|step| !shop.is_last[step]) {
                         successors[operation] |= 1 << later;
@@ -70,7 +77,8 @@ impl<'a> Windows<'a> {
         })
     }
 
-    /// Returns the smallest horizon, at most `upper_bound`, that propagation alone cannot prove infeasible.
+    /// Returns the smallest horizon, at most `upper_bound`, that propagation alone cannot prove
+    /// infeasible.
     pub(super) fn bound(&mut self, upper_bound: i64, meter: &mut StepMeter) -> i64 {
         let mut low = trivial_bound(self.shop);
         let mut high = upper_bound;
@@ -115,7 +123,8 @@ impl<'a> Windows<'a> {
         self.propagate(is_feasible, meter)
     }
 
-    /// Fixes `first` before `second` on their machine and propagates. Returns `false` if that conflicts with the horizon.
+    /// Fixes `first` before `second` on their machine and propagates. Returns `false` if that
+    /// conflicts with the horizon.
     pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut StepMeter) -> bool {
         self.add_successors(first, 1 << self.position[second]);
         self.enqueue(self.shop.machine[first]);
@@ -127,7 +136,8 @@ impl<'a> Windows<'a> {
         self.propagate(is_feasible, meter)
     }
 
-    /// Returns the time to spare before the horizon if `first` precedes `second`. It is negative if that order is infeasible.
+    /// Returns the time to spare before the horizon if `first` precedes `second`. It is negative if
+    /// that order is infeasible.
     #[inline]
     pub(super) fn slack(&self, first: usize, second: usize) -> i64 {
         self.horizon
@@ -259,7 +269,8 @@ impl<'a> Windows<'a> {
             })
     }
 
-    /// Fixes the order of every pair that has only one feasible order. Returns `false` if a pair has none.
+    /// Fixes the order of every pair that has only one feasible order. Returns `false` if a pair
+    /// has none.
     fn order_pairs(&mut self, operations: &[usize]) -> bool {
         for (position, &a) in operations.iter().enumerate() {
             for &b in &operations[position + 1..] {
@@ -295,7 +306,8 @@ fn sorted_indices<'a>(
     &indices[..count]
 }
 
-/// Returns the earliest time at which all operations in the bit set `set` can finish, running one at a time.
+/// Returns the earliest time at which all operations in the bit set `set` can finish, running one
+/// at a time.
 fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i64 {
     let members = by_head.iter().filter(|&&position| set >> position & 1 == 1);
     if set == 0 {
@@ -305,7 +317,8 @@ fn earliest_completion(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i
     }
 }
 
-/// Returns, for each operation, the total time of its job's earlier operations, and that of its later ones.
+/// Returns, for each operation, the total time of its job's earlier operations, and that of its
+/// later ones.
 fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     let mut head = vec![0; shop.len()];
     let mut tail = vec![0; shop.len()];
@@ -321,7 +334,8 @@ fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     (head, tail)
 }
 
-/// Returns a simple lower bound on the makespan: the longest job, or the largest machine load plus that machine's smallest head and tail.
+/// Returns a simple lower bound on the makespan: the longest job, or the largest machine load plus
+/// that machine's smallest head and tail.
 pub(super) fn trivial_bound(shop: &Shop) -> i64 {
     let (head, tail) = job_heads_and_tails(shop);
     let jobs =

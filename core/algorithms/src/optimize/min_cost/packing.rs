@@ -1,6 +1,9 @@
 //! Feasibility search: whether items can be packed into given nodes.
 //!
-//! The search first tries first fit decreasing, with the nodes in descending and in ascending order of size. It then fills one node at a time, again in both orders. It tries every filling that cannot take another item or swap one for a larger one, and that stays within the total waste allowed for each resource. Failed states are memoised.
+//! The search first tries first fit decreasing, with the nodes in descending and in ascending order
+//! of size. It then fills one node at a time, again in both orders. It tries every filling that
+//! cannot take another item or swap one for a larger one, and that stays within the total waste
+//! allowed for each resource. Failed states are memoised.
 
 use super::{Node, RESOURCES_MAX, Set};
 use crate::optimize::fit::Shares;
@@ -32,7 +35,8 @@ pub(super) struct Packing {
     input_index: Vec<usize>,
     /// The items that must not share a node with each item.
     conflicts: Vec<Items>,
-    /// The items that dominate each item: they need at least as much of every resource, and more of some. Items with conflicts neither dominate nor are dominated.
+    /// The items that dominate each item: they need at least as much of every resource, and more of
+    /// some. Items with conflicts neither dominate nor are dominated.
     dominators: Vec<Items>,
     /// The node indices, by increasing size.
     order: Vec<usize>,
@@ -69,7 +73,9 @@ impl Packing {
         Self { capacity, items, input_index, conflicts, dominators, order }
     }
 
-    /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node of each input item if they do, `Some(None)` if they provably do not, and `None` if the budget ran out.
+    /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node
+    /// of each input item if they do, `Some(None)` if they provably do not, and `None` if the
+    /// budget ran out.
     pub(super) fn pack(&self, set: Set, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> =
             self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
@@ -116,7 +122,8 @@ impl Packing {
         None
     }
 
-    /// Returns the contents of each of `nodes` after first fit decreasing, or `None` if an item fits nowhere.
+    /// Returns the contents of each of `nodes` after first fit decreasing, or `None` if an item
+    /// fits nowhere.
     fn first_fit(&self, nodes: &[usize]) -> Option<Vec<Items>> {
         let mut contents = vec![0; nodes.len()];
         let mut available: Vec<Amounts> = nodes.iter().map(|&node| self.capacity[node]).collect();
@@ -131,7 +138,9 @@ impl Packing {
         Some(contents)
     }
 
-    /// Returns whether a remaining item could replace a smaller one in a node with `available` capacity. The swap is safe, because the smaller item fits wherever the larger would have gone.
+    /// Returns whether a remaining item could replace a smaller one in a node with `available`
+    /// capacity. The swap is safe, because the smaller item fits wherever the larger would have
+    /// gone.
     fn could_hold_more(&self, contents: Items, remaining: Items, available: &Amounts) -> bool {
         set_bits(contents).any(|removed| {
             let mut larger = set_bits(remaining & self.dominators[removed]);
@@ -160,7 +169,8 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    /// Tries to pack `remaining` onto the unfilled nodes with at most `allowed_waste` unused in total. Returns whether it succeeded.
+    /// Tries to pack `remaining` onto the unfilled nodes with at most `allowed_waste` unused in
+    /// total. Returns whether it succeeded.
     fn fill(&mut self, remaining: Items, allowed_waste: Amounts, meter: &mut StepMeter) -> bool {
         if remaining == 0 {
             return true;
@@ -215,7 +225,8 @@ impl Attempt<'_> {
             return false;
         }
         if fitting == 0 {
-            // If another item fits, or a larger one can replace a packed one, another branch has a better filling.
+            // If another item fits, or a larger one can replace a packed one, another branch has a
+            // better filling.
             if set_bits(remaining).any(|item| accepts(&item))
                 || packing.could_hold_more(contents, remaining, &available)
             {

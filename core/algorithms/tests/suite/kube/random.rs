@@ -1,4 +1,5 @@
-//! A generator of random cluster changes: nodes are added, updated and removed, and pods are placed and ended.
+//! A generator of random cluster changes: nodes are added, updated and removed, and pods are placed
+//! and ended.
 
 use switchyard_algorithms::kube::{
     Container, Decision, Effect, Labels, Node, NodeAffinity, NodeId, NodePolicy, NodeTerm,

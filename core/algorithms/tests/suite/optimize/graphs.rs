@@ -9,7 +9,8 @@ use switchyard_algorithms::optimize::start_order::{Cycle, start_order};
 
 type Edges = Vec<(usize, usize, u64)>;
 
-/// Generates tasks on 1 to 3 processors, with edges from lower to higher indices. Some execution and transfer times are 0.
+/// Generates tasks on 1 to 3 processors, with edges from lower to higher indices. Some execution
+/// and transfer times are 0.
 fn dag() -> impl Strategy<Value = (Vec<Vec<u64>>, Edges)> {
     (1..9_usize, 1..4_usize).prop_flat_map(|(tasks, processors)| {
         let time = vec(vec(0..12_u64, processors), tasks);
@@ -21,7 +22,8 @@ fn dag() -> impl Strategy<Value = (Vec<Vec<u64>>, Edges)> {
     })
 }
 
-/// Returns whether every task has the right duration, starts after its inputs arrive, and overlaps no other task on its processor.
+/// Returns whether every task has the right duration, starts after its inputs arrive, and overlaps
+/// no other task on its processor.
 fn is_valid(schedule: &Schedule, time: &[Vec<u64>], edges: &Edges) -> bool {
     let slots = &schedule.slots;
     let durations_match =

@@ -189,7 +189,8 @@ proptest! {
     }
 }
 
-/// Johnson's worst case needs 11 bins instead of 9. Its items come in multiples of six, with sizes just above a half, just above a quarter and just below a quarter.
+/// Johnson's worst case needs 11 bins instead of 9. Its items come in multiples of six, with sizes
+/// just above a half, just above a quarter and just below a quarter.
 #[test]
 fn first_fit_decreasing_can_need_eleven_bins_for_nine() {
     let sizes = [(51, 6), (27, 6), (26, 6), (23, 12)];
@@ -211,7 +212,8 @@ fn next_and_worst_fit_can_need_nearly_twice_the_bins() {
     assert_eq!([Fit::Next, Fit::Worst, Fit::First, Fit::Best].map(needed), [20, 20, 11, 11]);
 }
 
-/// Three items fill each bin exactly, as in Falkenauer's triplets. No fit heuristic finds this packing.
+/// Three items fill each bin exactly, as in Falkenauer's triplets. No fit heuristic finds this
+/// packing.
 #[test]
 fn bins_without_any_waste_are_found() {
     let mut state = 7_u64;

@@ -22,7 +22,8 @@ fn subset_sums(values: &[u64]) -> Vec<u64> {
         .collect()
 }
 
-/// Returns the minimum cost of assigning each row a distinct column outside the bit set `used`, by brute force.
+/// Returns the minimum cost of assigning each row a distinct column outside the bit set `used`, by
+/// brute force.
 fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
     let Some((row, rest)) = cost.split_first() else { return 0 };
     let free = (0..row.len()).filter(|column| used >> column & 1 == 0);
@@ -97,7 +98,8 @@ proptest! {
         profit_mode in 0..4_u64,
         percent in 0..=100_u64,
     ) {
-        // In mode 0, profits correlate with weights, so many items have nearly the same profit per weight.
+        // In mode 0, profits correlate with weights, so many items have nearly the same profit per
+        // weight.
         let weights: Vec<u64> = items.iter().map(|item| item.0).collect();
         let profits: Vec<u64> = items.iter().map(|item| if profit_mode == 0 { item.0 + 3 } else { item.1 }).collect();
         let capacity = weights.iter().sum::<u64>() * percent / 100;
@@ -148,7 +150,8 @@ proptest! {
         }
     }
 
-    /// Duality verifies every answer: the optimum equals that of the dual, and if there is no optimum, the dual has none either.
+    /// Duality verifies every answer: the optimum equals that of the dual, and if there is no
+    /// optimum, the dual has none either.
     #[test]
     fn a_linear_program_and_its_dual_agree((objective, rows, limits) in primal()) {
         let dual = program(
@@ -190,7 +193,8 @@ fn knapsack_handles_huge_and_zero_capacities() {
     assert_eq!(knapsack(0, &[0, 1], &[3, 4], Budget::SECONDS).optimum().unwrap().value, 3);
 }
 
-/// Profits equal the six-digit weights, so no state is dominated and the upper bound prunes nothing.
+/// Profits equal the six-digit weights, so no state is dominated and the upper bound prunes
+/// nothing.
 #[test]
 fn subset_sums_are_found() {
     let mut weight = 123_456_789_u64;

@@ -100,7 +100,8 @@ proptest! {
     }
 }
 
-/// The machines have more operations than the exact search supports, so only the machine load bound can prove optimality.
+/// The machines have more operations than the exact search supports, so only the machine load bound
+/// can prove optimality.
 #[test]
 fn job_shop_too_large_for_exact_search_is_still_scheduled() {
     let job = |number: usize| {

@@ -23,7 +23,8 @@ pub struct MountedClaim {
 }
 
 impl MountedClaim {
-    /// Reads the claim from an entry of a pod's `volumes`. Returns `None` for a volume without a claim.
+    /// Reads the claim from an entry of a pod's `volumes`. Returns `None` for a volume without a
+    /// claim.
     pub fn from_volume(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
         if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
             let name = format!("{pod}-{}", text_at(volume, &["name"]).unwrap_or_default());
@@ -44,7 +45,8 @@ pub struct Claim {
     pub exists: bool,
     /// The name of the claim's volume, or empty if it names none.
     pub volume: String,
-    /// Whether the claim is bound. A claim may name a volume that it is not bound to, or that it has lost.
+    /// Whether the claim is bound. A claim may name a volume that it is not bound to, or that it
+    /// has lost.
     pub is_bound: bool,
     pub is_deleted: bool,
     /// The storage class, or `None` for the default class.
@@ -79,7 +81,8 @@ impl Claim {
         })
     }
 
-    /// Reads a claim template. Its phase is ignored, because the API server sets a StatefulSet's templates to `Pending`.
+    /// Reads a claim template. Its phase is ignored, because the API server sets a StatefulSet's
+    /// templates to `Pending`.
     pub fn template(node: &Node) -> Result<Self, ReadError> {
         Ok(Self { exists: false, is_bound: true, ..Self::from_yaml(node)? })
     }
@@ -94,7 +97,8 @@ impl Claim {
 pub struct Volume {
     /// The volume's node affinity, or `None` if that allows all nodes.
     pub affinity: Option<Vec<NodeTerm>>,
-    /// The node terms implied by the volume's zone and region labels, or `None` if those allow all nodes.
+    /// The node terms implied by the volume's zone and region labels, or `None` if those allow all
+    /// nodes.
     pub zones: Option<Vec<NodeTerm>>,
     /// The claim that is bound to or has reserved the volume, as `namespace/name`.
     pub claim: Option<String>,
@@ -190,7 +194,9 @@ fn term(requirements: Vec<Requirement>) -> NodeTerm {
     NodeTerm { labels: requirements.into_iter().collect(), ..NodeTerm::default() }
 }
 
-/// Converts a volume's zone and region labels to node terms. `__` separates several zones in one label. A node may use the current label key where the volume uses the deprecated one, and a node without any of these labels reaches every volume.
+/// Converts a volume's zone and region labels to node terms. `__` separates several zones in one
+/// label. A node may use the current label key where the volume uses the deprecated one, and a node
+/// without any of these labels reaches every volume.
 fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
     let mut same_keys = Vec::new();
     let mut current_keys = Vec::new();

@@ -14,7 +14,8 @@ use switchyard_base::order;
 const RESTART_SECONDS: u64 = 120;
 /// The node controller's default delay before a silent node is marked unreachable, in seconds.
 const MONITOR_GRACE: u64 = 50;
-/// The node controller's default interval between starting evictions on two nodes of a zone, in seconds.
+/// The node controller's default interval between starting evictions on two nodes of a zone, in
+/// seconds.
 const EVICTION_INTERVAL: u64 = 10;
 
 impl Run<'_> {
@@ -37,7 +38,8 @@ impl Run<'_> {
         }
     }
 
-    /// Restores a node after its restart. A node that was cordoned before its upgrade stays cordoned.
+    /// Restores a node after its restart. A node that was cordoned before its upgrade stays
+    /// cordoned.
     pub(super) fn on_restarted(&mut self, id: NodeId) {
         self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
         self.draining.clear();
@@ -45,7 +47,8 @@ impl Run<'_> {
         self.queue.on_capacity(self.scheduler.cluster(), id);
     }
 
-    /// Makes `nodes` unreachable. The Node objects remain, so their zones still count in spread constraints.
+    /// Makes `nodes` unreachable. The Node objects remain, so their zones still count in spread
+    /// constraints.
     pub fn lose(&mut self, nodes: &[NodeId]) {
         let mut lost_by_zone: BTreeMap<&str, u32> = BTreeMap::new();
         for id in nodes {
@@ -76,7 +79,8 @@ impl Run<'_> {
         }
     }
 
-    /// Returns the indices of a workload's pods, ending with those that scaling down deletes first: unbound, then unready, then the newest pods, or the highest ordinals in a StatefulSet.
+    /// Returns the indices of a workload's pods, ending with those that scaling down deletes first:
+    /// unbound, then unready, then the newest pods, or the highest ordinals in a StatefulSet.
     pub fn replicas(&self, workload: usize) -> Vec<usize> {
         let pods = &self.snapshot.pods;
         let name = &self.snapshot.workloads[workload].name;

@@ -1,4 +1,5 @@
-//! Evictions that a drain has requested and that are not yet allowed. A refused eviction is stored under its disruption budget, whose decision cannot change until one of its pods changes phase.
+//! Evictions that a drain has requested and that are not yet allowed. A refused eviction is stored
+//! under its disruption budget, whose decision cannot change until one of its pods changes phase.
 
 use switchyard_base::order;
 

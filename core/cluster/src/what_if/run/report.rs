@@ -1,4 +1,5 @@
-//! The report of a run: ready pods over time, outages of workloads, and why pods stay blocked or pending.
+//! The report of a run: ready pods over time, outages of workloads, and why pods stay blocked or
+//! pending.
 
 use super::Run;
 use crate::detail::Detail;
@@ -33,7 +34,8 @@ pub struct Availability {
 #[derive(Clone, Default)]
 struct WorkloadAvailability {
     ready: usize,
-    /// The time at which the workload lost its last ready pod, or `None` if no outage is in progress.
+    /// The time at which the workload lost its last ready pod, or `None` if no outage is in
+    /// progress.
     down_since: Option<u64>,
     downtime: u64,
 }

@@ -1,4 +1,5 @@
-//! Tests of remaining capacity and repacking: fixed examples, and properties of seeded random clusters.
+//! Tests of remaining capacity and repacking: fixed examples, and properties of seeded random
+//! clusters.
 
 use super::{Edit, ZONE, budget, cluster, file, node, object, pod};
 use serde_json::{Value, json};
@@ -47,7 +48,8 @@ fn repack_frees_the_least_used_drainable_node() {
     assert_eq!(repack.kept[0].cause.phrase, Phrase::BudgetBlocks);
 }
 
-/// A random cluster, with the data that the property tests need. Nodes are named `n0`, `n1`, ..., and apps `app0`, `app1`, ...
+/// A random cluster, with the data that the property tests need. Nodes are named `n0`, `n1`, ...,
+/// and apps `app0`, `app1`, ...
 struct RandomCluster {
     items: Vec<Value>,
     /// The millicores and mebibytes that each node has free.

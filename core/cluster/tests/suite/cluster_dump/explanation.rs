@@ -32,7 +32,8 @@ fn explanation_names_the_zone_that_the_spread_requires() {
         joined_text(&explanation.about),
         "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes."
     );
-    // One node is cordoned, two have a taint, six lack CPU, and none of the other three lacks memory.
+    // One node is cordoned, two have a taint, six lack CPU, and none of the other three lacks
+    // memory.
     assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
     let zone_c_bars: Vec<_> = explanation.zones[2]
         .bars

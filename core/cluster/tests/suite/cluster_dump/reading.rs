@@ -37,7 +37,8 @@ const PRINTED: &str = "\
     nodeName: node-N
 ";
 
-/// Returns a List with two header lines followed by `count` copies of [`PRINTED`], each 29 lines long.
+/// Returns a List with two header lines followed by `count` copies of [`PRINTED`], each 29 lines
+/// long.
 fn printed(count: usize) -> String {
     let items: String = (0..count).map(|n| PRINTED.replace("-N", &format!("-{n}"))).collect();
     format!("apiVersion: v1\nitems:\n{items}kind: List\n")

@@ -1,14 +1,17 @@
-//! Comparison with recordings of a real control plane: Kubernetes 1.34.3, with its API server, scheduler and controllers, and stubs for kubelets and the volume provisioner.
+//! Comparison with recordings of a real control plane: Kubernetes 1.34.3, with its API server,
+//! scheduler and controllers, and stubs for kubelets and the volume provisioner.
 //!
-//! Each case of `tests/recorded.json` is a random cluster as `kubectl get` printed it, a question, and what the control plane
-//! then did. Ids, unused classes and namespaces, and fields without effect on scheduling are removed; timestamps are shifted.
+//! Each case of `tests/recorded.json` is a random cluster as `kubectl get` printed it, a question,
+//! and what the control plane then did. Ids, unused classes and namespaces, and fields without
+//! effect on scheduling are removed; timestamps are shifted.
 
 use super::{array_items, cluster};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use switchyard_cluster::{Change, Explanation, Phrase, Sentence, Snapshot, listed};
 
-/// The filter rows of an `Explanation`, each with the matching text in the scheduler's message. Resources are omitted, because the scheduler counts a node once for each resource that it lacks.
+/// The filter rows of an `Explanation`, each with the matching text in the scheduler's message.
+/// Resources are omitted, because the scheduler counts a node once for each resource that it lacks.
 const FILTERS: [(Phrase, &str); 7] = [
     (Phrase::RowCordon, "were unschedulable"),
     (Phrase::RowTaints, "untolerated taint"),
@@ -47,7 +50,8 @@ fn answers_are_those_of_a_real_control_plane() {
     }
 }
 
-/// Asserts that the feasible nodes are those that the real scheduler scored. That scheduler breaks ties randomly, so any node with the best score is accepted.
+/// Asserts that the feasible nodes are those that the real scheduler scored. That scheduler breaks
+/// ties randomly, so any node with the best score is accepted.
 fn assert_placed(name: &str, explanation: &Explanation, scores: &Value) {
     let scores = scores.as_object().unwrap();
     let bars = explanation.zones.iter().flat_map(|zone| &zone.bars);
@@ -66,7 +70,8 @@ fn assert_placed(name: &str, explanation: &Explanation, scores: &Value) {
     );
 }
 
-/// Asserts that each filter rejects as many nodes as in the recording, that the preemption victims are the same, and that every remedy that helped on the real cluster is still offered.
+/// Asserts that each filter rejects as many nodes as in the recording, that the preemption victims
+/// are the same, and that every remedy that helped on the real cluster is still offered.
 fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
     assert!(!explanation.schedulable, "{name}: {}", explanation.cause);
     let reasons = text(&real["message"]).split_once(": ").unwrap().1;
@@ -106,7 +111,8 @@ fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
         .sum()
 }
 
-/// Returns the pods that a drain leaves blocked, pending or lost, counted by workload: `{"blocked shop/web": 2}`.
+/// Returns the pods that a drain leaves blocked, pending or lost, counted by workload:
+/// `{"blocked shop/web": 2}`.
 fn setbacks(snapshot: &Snapshot, nodes: &str) -> Value {
     let mut counts = BTreeMap::<String, usize>::new();
     for setback in snapshot.what_if(&Change::Drain(nodes.to_owned())).unwrap().setbacks {

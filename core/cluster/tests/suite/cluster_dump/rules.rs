@@ -1,4 +1,6 @@
-//! Checks that placements on dumps match Kubernetes, using the published test vectors in `oracles/kube.json` converted to objects, and the default scoring formulas on a cluster of realistic size.
+//! Checks that placements on dumps match Kubernetes, using the published test vectors in
+//! `oracles/kube.json` converted to objects, and the default scoring formulas on a cluster of
+//! realistic size.
 
 use super::{Edit, array_items, cluster, node, object, pod};
 use serde_json::{Value, json};
@@ -39,7 +41,8 @@ fn selector(requirements: &Value) -> Value {
     json!({"matchExpressions": array_items(requirements).iter().map(expression).collect::<Value>()})
 }
 
-/// Asserts that `plugin` gives the pending pod in `items` the scores that the test vector `case` expects.
+/// Asserts that `plugin` gives the pending pod in `items` the scores that the test vector `case`
+/// expects.
 #[track_caller]
 fn assert_scores(case: &Value, plugin: Plugin, items: &[Value]) {
     let snapshot = cluster(items);
@@ -201,7 +204,8 @@ fn replicas_are_spread_by_default() {
     assert_eq!(["ReplicaSet", "StatefulSet", "Job"].map(next), ["n2", "n2", "n1"]);
 }
 
-/// Returns the sum of a node's `LeastAllocated` and `BalancedAllocation` scores, or `None` if the pod does not fit. Both arrays hold CPU and memory, and `used` includes the pod.
+/// Returns the sum of a node's `LeastAllocated` and `BalancedAllocation` scores, or `None` if the
+/// pod does not fit. Both arrays hold CPU and memory, and `used` includes the pod.
 fn score(size: [u64; 2], used: [u64; 2]) -> Option<u64> {
     let least_allocated =
         |resource: usize| Some(size[resource].checked_sub(used[resource])? * 100 / size[resource]);

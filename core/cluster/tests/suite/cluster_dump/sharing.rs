@@ -58,7 +58,8 @@ pub fn anonymous(original: &File) -> File {
     file(shared(std::slice::from_ref(original), Names::Anonymous).unwrap())
 }
 
-/// Returns the query results for every pending pod, node and workload without any names: nodes appear as indices, and sentences as their phrases.
+/// Returns the query results for every pending pod, node and workload without any names: nodes
+/// appear as indices, and sentences as their phrases.
 pub fn answers(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let overview = snapshot.overview();
@@ -152,7 +153,8 @@ fn link_round_trips_and_a_truncated_link_is_rejected() {
     }
 }
 
-/// Checks a fixed link, which must never be edited: links in this format are stored in other people's pages.
+/// Checks a fixed link, which must never be edited: links in this format are stored in other
+/// people's pages.
 #[test]
 fn a_link_of_format_k1_opens() {
     let link = "k1.eNqNj71uwzAMhN-Fs4e4o18gSxF46hJkYCXCFmqLrCgVKAy_e0mnPyi6dNN35OmOG6CkJyqaOMMAbz108JJytPdj0mqUKq0Kw\

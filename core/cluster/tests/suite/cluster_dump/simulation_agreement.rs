@@ -1,4 +1,5 @@
-//! Checks that simulation and dump analysis agree on the same manifests: a pod becomes ready in the simulation exactly when `Snapshot::why` finds a node for it.
+//! Checks that simulation and dump analysis agree on the same manifests: a pod becomes ready in the
+//! simulation exactly when `Snapshot::why` finds a node for it.
 
 use super::{Edit, HOSTNAME, REQUIRED, cluster, list, node, object, pod, workload};
 use serde_json::{Value, json};
@@ -11,7 +12,8 @@ fn imported(items: &[Value]) -> Imported {
     open("k.json", &list(items).bytes).unwrap()
 }
 
-/// Simulates `items`. Returns the number of `web` containers that end up ready or completed, and the importer's notes.
+/// Simulates `items`. Returns the number of `web` containers that end up ready or completed, and
+/// the importer's notes.
 fn run(items: &[Value]) -> (u64, String) {
     let Imported { scenario, ignored } = imported(items);
     let mut world = World::new(&scenario).unwrap();
@@ -48,7 +50,9 @@ fn quota(hard: Value) -> Value {
     object("ResourceQuota", "team").spec("hard", hard)
 }
 
-/// Asserts that the simulation and the analysis both find that `web` runs alongside `others` exactly if `runs` is set, as a Deployment and as a bare pod. The importer's notes must contain `expected_note`.
+/// Asserts that the simulation and the analysis both find that `web` runs alongside `others`
+/// exactly if `runs` is set, as a Deployment and as a bare pod. The importer's notes must contain
+/// `expected_note`.
 #[track_caller]
 fn assert_agreement(others: &[Value], web: &Value, runs: bool, expected_note: &str) {
     for manifest in [workload("Deployment", web, 1), without_owner(web)] {

@@ -4,7 +4,8 @@ use super::{Edit, ZONE, budget, cluster, joined_text, node, pod};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, SetbackKind, WhatIf};
 
-/// Simulates `change` on three nodes of 4 CPUs, with three 1-CPU pods on the first node and the `extra` objects.
+/// Simulates `change` on three nodes of 4 CPUs, with three 1-CPU pods on the first node and the
+/// `extra` objects.
 fn on_three_nodes(extra: &[Value], change: &Change) -> WhatIf {
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
     let pods = ["web-1", "web-2", "web-3"].map(|name| pod(name, "n1", 1_000, 2_048));
@@ -15,7 +16,8 @@ fn drain(nodes: &str) -> Change {
     Change::Drain(nodes.to_owned())
 }
 
-/// Returns each move's target node, the time at which the pod stops serving, and the time at which it is ready again.
+/// Returns each move's target node, the time at which the pod stops serving, and the time at which
+/// it is ready again.
 fn moves(result: &WhatIf) -> Vec<(&str, u64, u64)> {
     result
         .moves
@@ -130,7 +132,8 @@ fn the_pods_of_a_lost_zone_move_when_their_tolerations_run_out() {
         budget("web", "minAvailable", json!(2)),
     ];
     let result = cluster(&items).what_if(&Change::Lose("zone=a".into())).unwrap();
-    // 50 s until a node is unreachable, 10 s more for the second, 300 s of toleration, 10 s to start. No budget applies.
+    // 50 s until a node is unreachable, 10 s more for the second, 300 s of toleration, 10 s to
+    // start. No budget applies.
     assert_eq!(moves(&result), [("b1", 0, 360), ("b1", 0, 370)]);
     let outages = "default/statefulset/db is left without a ready pod. default/replicaset/web has no ready pod for 6 min.";
     assert_eq!(joined_text(&result.outages), outages);

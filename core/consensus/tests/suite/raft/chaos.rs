@@ -1,4 +1,5 @@
-//! A Raft cluster in simulated time with random faults, all derived from one seed. Times are in microseconds.
+//! A Raft cluster in simulated time with random faults, all derived from one seed. Times are in
+//! microseconds.
 
 use crate::raft::cluster::{Cluster, Envelope, id};
 use crate::raft::machine::Command;
@@ -132,7 +133,8 @@ impl Chaos {
             ];
         }
         if disrupts_leaders {
-            // Provoke figure 8 of the Raft paper: leaders fail while their entries, one per message, are in flight.
+            // Provoke figure 8 of the Raft paper: leaders fail while their entries, one per
+            // message, are in flight.
             faults = vec![Fault::CrashLeader, Fault::Crash, Fault::CrashLeader, Fault::Campaign];
             params = Params {
                 append_entries_max: 1,
@@ -185,7 +187,8 @@ impl Chaos {
         chaos
     }
 
-    /// Injects faults, then runs without faults until the cluster converges. Returns the first violation as an error.
+    /// Injects faults, then runs without faults until the cluster converges. Returns the first
+    /// violation as an error.
     pub fn run(&mut self) -> Result<(), String> {
         while self.now < FAULTS_UNTIL {
             self.step()?;
@@ -325,7 +328,8 @@ impl Chaos {
         let surviving_writes = self.rng.below(4) as usize;
         self.coverage.unsynced_writes_lost += self.cluster.crash(replica, surviving_writes);
         self.timers.retain(|(owner, _), _| *owner != replica);
-        // Often restart almost at once, because lost state only shows if the replica is asked again soon.
+        // Often restart almost at once, because lost state only shows if the replica is asked again
+        // soon.
         let wait =
             if self.rng.below(2) == 0 { self.rng.below(10 * MS) } else { self.rng.below(500 * MS) };
         self.schedule(wait, Event::Restart(replica));
@@ -435,7 +439,8 @@ impl Chaos {
         self.cluster.change(leader, change);
     }
 
-    /// Lets a client submit its current command, which it retries until the command is applied before moving on to the next.
+    /// Lets a client submit its current command, which it retries until the command is applied
+    /// before moving on to the next.
     fn step_client(&mut self, client: u32) {
         let command = |done: u32| -> Command { client * COMMANDS_EACH + done };
         let done = self.clients[client as usize].done;
@@ -476,7 +481,8 @@ impl Chaos {
         self.schedule(0, Event::ReconcileMembers);
     }
 
-    /// Shuts down removed replicas, as an operator would. Also restarts current members, because an earlier call may have consulted a stale leader.
+    /// Shuts down removed replicas, as an operator would. Also restarts current members, because an
+    /// earlier call may have consulted a stale leader.
     fn reconcile_members(&mut self) {
         self.schedule(100 * MS, Event::ReconcileMembers);
         let Some(leader) = self.cluster.leader() else { return };
@@ -494,7 +500,8 @@ impl Chaos {
         }
     }
 
-    /// Returns whether there is a leader, all commands are applied, and all members have the same state.
+    /// Returns whether there is a leader, all commands are applied, and all members have the same
+    /// state.
     fn has_converged(&self) -> bool {
         if self.clients.iter().any(|client| client.done < COMMANDS_EACH) {
             return false;

@@ -1,4 +1,5 @@
-//! The safety properties that must hold after every step (Raft paper, figure 3), checked from outside the protocol.
+//! The safety properties that must hold after every step (Raft paper, figure 3), checked from
+//! outside the protocol.
 
 use crate::raft::machine::{Command, Machine, digest};
 use std::collections::BTreeMap;
@@ -43,7 +44,8 @@ impl Checker {
         Index(self.committed.len() as u64)
     }
 
-    /// Checks Election Safety (at most one leader per term) and Leader Completeness (a leader has every entry committed before its term).
+    /// Checks Election Safety (at most one leader per term) and Leader Completeness (a leader has
+    /// every entry committed before its term).
     pub fn on_leader(&mut self, id: ReplicaId, term: Term, log: &Log<Command>) {
         if let Some(other) = self.leaders.insert(term, id).filter(|other| *other != id) {
             self.report_violation(format!(
@@ -67,7 +69,8 @@ impl Checker {
         }
     }
 
-    /// Checks Log Matching by induction: an index and a term determine the payload and the term of the preceding entry.
+    /// Checks Log Matching by induction: an index and a term determine the payload and the term of
+    /// the preceding entry.
     pub fn on_appended(&mut self, id: ReplicaId, log: &Log<Command>, after: Index) {
         let mut index = after.next();
         while let Some(entry) = log.get(index) {

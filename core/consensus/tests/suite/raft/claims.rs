@@ -1,4 +1,5 @@
-//! One test per claim of the Raft paper (extended version, 2014), in modules named after its sections. Ongaro's dissertation is cited for topics that the paper does not cover.
+//! One test per claim of the Raft paper (extended version, 2014), in modules named after its
+//! sections. Ongaro's dissertation is cited for topics that the paper does not cover.
 
 mod section_5_1_terms;
 mod section_5_2_elections;

@@ -183,7 +183,8 @@ impl Cluster {
         self.ids().filter(leads).max_by_key(|id| self.term(*id))
     }
 
-    /// Runs `handler` on a replica, checks the safety properties, and performs or queues the effects.
+    /// Runs `handler` on a replica, checks the safety properties, and performs or queues the
+    /// effects.
     fn handle(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
         let node = &mut self.nodes[id.index()];
         let Some(replica) = &mut node.replica else { return };
@@ -211,7 +212,8 @@ impl Cluster {
                 self.checker.on_appended(id, log, *previous);
             }
         }
-        // Queue behind any held effects, because effects are released in the order of their handlers.
+        // Queue behind any held effects, because effects are released in the order of their
+        // handlers.
         if node.slow_disk || !node.held.is_empty() {
             node.held.push_back(effects)
         } else {
@@ -300,7 +302,8 @@ impl Cluster {
         self.request(id, Request::Snapshot { index: state.applied, state, bytes: SNAPSHOT_BYTES });
     }
 
-    /// Crashes a replica, keeping only its disk. The first `surviving_writes` pending writes still become durable. Returns the number of writes lost.
+    /// Crashes a replica, keeping only its disk. The first `surviving_writes` pending writes still
+    /// become durable. Returns the number of writes lost.
     pub fn crash(&mut self, id: ReplicaId, surviving_writes: usize) -> usize {
         let node = &mut self.nodes[id.index()];
         let writes = node.held.drain(..).flatten().filter_map(|effect| match effect {
@@ -406,7 +409,8 @@ impl Cluster {
         self.fire(id, Timer::Election);
     }
 
-    /// Delivers, in the order of sending, every message that `passes`, and those sent in answer; the others are lost.
+    /// Delivers, in the order of sending, every message that `passes`, and those sent in answer;
+    /// the others are lost.
     pub fn settle_if(&mut self, passes: impl Fn(&Envelope) -> bool) {
         while !self.network.is_empty() {
             let envelope = self.network.remove(0);

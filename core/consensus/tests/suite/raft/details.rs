@@ -1,4 +1,5 @@
-//! Tests of Raft's parameters, the reasons that it reports for its decisions, and the messages that it avoids.
+//! Tests of Raft's parameters, the reasons that it reports for its decisions, and the messages that
+//! it avoids.
 
 use crate::raft::cluster::{Cluster, Message, entries, id, set};
 use crate::raft::combinations::{cluster_with_leader, commit_without_last, deliver, request_vote};

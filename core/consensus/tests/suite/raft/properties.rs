@@ -1,6 +1,8 @@
-//! Randomized tests: safety holds after every step, liveness holds once faults stop, and disabling a rule of Raft violates safety.
+//! Randomized tests: safety holds after every step, liveness holds once faults stop, and disabling
+//! a rule of Raft violates safety.
 //!
-//! A failure names its seed: `SWITCHYARD_SEED=n cargo test -p switchyard-consensus --test suite one_seed -- --nocapture` runs it.
+//! A failure names its seed: `SWITCHYARD_SEED=n cargo test -p switchyard-consensus --test suite
+//! one_seed -- --nocapture` runs it.
 
 use crate::raft::chaos::Chaos;
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,7 +123,8 @@ impl Coverage {
     }
 }
 
-/// Runs each of `seeds`. Returns the combined coverage, or the first failing seed with its violation.
+/// Runs each of `seeds`. Returns the combined coverage, or the first failing seed with its
+/// violation.
 fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Coverage, (u64, String)> {
     let mut coverage = Coverage::default();
     for seed in seeds {
@@ -132,7 +135,8 @@ fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Coverage, (u64,
     Ok(coverage)
 }
 
-/// The default number of seeds, limited by the time budget of the test suite and lower in the browser.
+/// The default number of seeds, limited by the time budget of the test suite and lower in the
+/// browser.
 const SEEDS: u64 = if cfg!(target_arch = "wasm32") { 100 } else { 2_000 };
 
 fn seeds() -> u64 {

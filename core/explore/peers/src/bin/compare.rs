@@ -1,4 +1,6 @@
-//! `compare ROUNDS CASE…` runs the model checkers in turn, each in a separate process with two threads, and prints a table. The program stops if the checkers count different numbers of states.
+//! `compare ROUNDS CASE…` runs the model checkers in turn, each in a separate process with two
+//! threads, and prints a table. The program stops if the checkers count different numbers of
+//! states.
 
 use std::error::Error;
 use std::process::Command;

@@ -1,6 +1,7 @@
 //! `counted CHECKER CASE THREADS` prints a model checker's peak heap usage in bytes.
 //!
-//! Heap usage is measured in a separate program because counting slows down the checker that allocates more.
+//! Heap usage is measured in a separate program because counting slows down the checker that
+//! allocates more.
 
 use peak_alloc::PeakAlloc;
 use std::error::Error;

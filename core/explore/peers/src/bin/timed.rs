@@ -1,4 +1,5 @@
-//! `timed CHECKER CASE THREADS` prints states, seconds, processor seconds, and the peak of resident bytes (Linux).
+//! `timed CHECKER CASE THREADS` prints states, seconds, processor seconds, and the peak of resident
+//! bytes (Linux).
 
 use cpu_time::ProcessTime;
 use std::error::Error;

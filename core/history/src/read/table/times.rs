@@ -1,6 +1,9 @@
-//! Conversion of common time formats to plain decimals: `5e-05`, `1,200.5`, `250ms`, `10:00:00.25`, `2026-03-01T10:00:00.25Z`.
+//! Conversion of common time formats to plain decimals: `5e-05`, `1,200.5`, `250ms`, `10:00:00.25`,
+//! `2026-03-01T10:00:00.25Z`.
 //!
-//! The conversion shifts digits and never rounds, because floating point would lose nanoseconds, and with them the order of operations. Clock times and dates become seconds since the earliest one, and a date without a zone is taken as UTC.
+//! The conversion shifts digits and never rounds, because floating point would lose nanoseconds,
+//! and with them the order of operations. Clock times and dates become seconds since the earliest
+//! one, and a date without a zone is taken as UTC.
 
 use super::cells::Cell;
 use crate::{Error, Value};
@@ -21,7 +24,8 @@ enum Form {
     Date,
 }
 
-/// Rewrites the cells that hold times as plain decimals, and leaves the others for the caller to reject.
+/// Rewrites the cells that hold times as plain decimals, and leaves the others for the caller to
+/// reject.
 pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     for cell in cells.iter_mut() {
         cell.text = cell.text.chars().map(to_half_width).collect();
@@ -73,7 +77,8 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Converts a full-width character, as typed on Chinese and Japanese keyboards, to its ASCII equivalent.
+/// Converts a full-width character, as typed on Chinese and Japanese keyboards, to its ASCII
+/// equivalent.
 pub(super) fn to_half_width(ch: char) -> char {
     match ch {
         '！'..='～' => char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch),
@@ -96,7 +101,8 @@ fn is_grouped_by(text: &str, separator: char) -> bool {
         && rest.split(separator).all(is_group)
 }
 
-/// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only if a time such as `1,200.5` proves its role.
+/// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only
+/// if a time such as `1,200.5` proves its role.
 fn ungroup(cells: &mut [&mut Cell]) {
     for separator in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
         let proves = |cell: &&mut Cell| {
@@ -109,7 +115,8 @@ fn ungroup(cells: &mut [&mut Cell]) {
     }
 }
 
-/// Rejects ambiguous separators. Next to 950, the time 1,020 may have a thousands separator or a decimal comma, and the two readings give different orders.
+/// Rejects ambiguous separators. Next to 950, the time 1,020 may have a thousands separator or a
+/// decimal comma, and the two readings give different orders.
 fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
     let times = || cells.iter().map(|cell| &**cell);
     let is_grouped =
@@ -159,7 +166,8 @@ fn with_point(sign: &str, digits: &str, point: usize) -> String {
     format!("{sign}0{}.{}", &digits[..point], &digits[point..])
 }
 
-/// Parses a clock time or a date. Returns its format, the whole seconds since midnight or since 1970, and the fractional digits.
+/// Parses a clock time or a date. Returns its format, the whole seconds since midnight or since
+/// 1970, and the fractional digits.
 fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
     let (day, clock) = text[..text.find(':')?]
         .rfind(['T', ' '])

@@ -1,4 +1,5 @@
-//! Per-client ordering checks for the `kafka` workload: send offsets must not go back, and polls must advance without skipping an entry.
+//! Per-client ordering checks for the `kafka` workload: send offsets must not go back, and polls
+//! must advance without skipping an entry.
 
 use super::Errors;
 use super::logs::{Logs, format_call, format_key};

@@ -1,6 +1,9 @@
-//! Committed offsets. A poll commits the highest offset that it returned of each key, and an `assign` lists them.
+//! Committed offsets. A poll commits the highest offset that it returned of each key, and an
+//! `assign` lists them.
 //!
-//! The protocol does not specify whether a lower commit replaces a higher one, so both behaviours are accepted. A listed offset is wrong if nobody committed it, or if a higher commit began after all commits of it and was acknowledged before the listing.
+//! The protocol does not specify whether a lower commit replaces a higher one, so both behaviours
+//! are accepted. A listed offset is wrong if nobody committed it, or if a higher commit began after
+//! all commits of it and was acknowledged before the listing.
 
 use super::Errors;
 use super::logs::{format_call, format_key};
@@ -11,17 +14,20 @@ use std::collections::BTreeMap;
 /// The commits of a key, in the order of their invocations.
 #[derive(Default)]
 struct Commits<'c> {
-    /// The history index at which the last commit of each offset ends. A commit that is not `ok` never ends (`usize::MAX`).
+    /// The history index at which the last commit of each offset ends. A commit that is not `ok`
+    /// never ends (`usize::MAX`).
     ends: BTreeMap<i64, usize>,
     /// The acknowledged commits, each with its offset.
     acknowledged: Vec<(i64, &'c Call<'c>)>,
 }
 
-/// Number of recent commits that a listing is checked against. Each client has at most one commit still pending.
+/// Number of recent commits that a listing is checked against. Each client has at most one commit
+/// still pending.
 const RECENT_COMMITS_MAX: usize = 64;
 
 pub(super) fn check(steps: &Steps, errors: &mut Errors) {
-    // A listing can include every commit that began before the listing ended, so it is sorted by its end.
+    // A listing can include every commit that began before the listing ended, so it is sorted by
+    // its end.
     let mut steps: Vec<_> = steps.iter().collect();
     steps.sort_by_key(|(call, step)| {
         if matches!(step, Step::Assign(_)) { call.end_index } else { call.invoke_index }

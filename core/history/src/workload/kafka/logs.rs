@@ -1,4 +1,5 @@
-//! Reconstruction of the `kafka` workload's logs from all sends and polls, and the checks that do not depend on client order.
+//! Reconstruction of the `kafka` workload's logs from all sends and polls, and the checks that do
+//! not depend on client order.
 
 use super::Errors;
 use super::steps::{Record, Step, Steps};
@@ -114,7 +115,8 @@ impl<'c> Logs<'c> {
         }
     }
 
-    /// Returns the poll with the greatest lag: the seconds for which a later record had already been observed when the poll began.
+    /// Returns the poll with the greatest lag: the seconds for which a later record had already
+    /// been observed when the poll began.
     pub(super) fn worst_lag(&self, steps: &Steps) -> Option<Edn> {
         let mut worst = None;
         for (call, step) in steps {

@@ -14,7 +14,8 @@ pub(super) enum Step<'c> {
         message: &'c Json,
         offset: Option<i64>,
     },
-    /// A poll, with the records returned for each key. Invariant: every key has at least one record.
+    /// A poll, with the records returned for each key. Invariant: every key has at least one
+    /// record.
     Poll(Vec<(&'c str, Vec<Record<'c>>)>),
     /// The committed offsets that the node listed, if it was asked.
     Assign(Vec<(&'c str, Option<i64>)>),

@@ -1,6 +1,9 @@
-//! Detection of dirty writes (Adya's G0) on registers, whose reads do not reveal the order of writes.
+//! Detection of dirty writes (Adya's G0) on registers, whose reads do not reveal the order of
+//! writes.
 //!
-//! A node is assumed to have applied the writes that it acknowledged. Suppose that two overlapping transactions both write x and y on one node, and a later one reads x from the first and y from the second. Then each overwrote the other, which is a write-write cycle.
+//! A node is assumed to have applied the writes that it acknowledged. Suppose that two overlapping
+//! transactions both write x and y on one node, and a later one reads x from the first and y from
+//! the second. Then each overwrote the other, which is a write-write cycle.
 
 use crate::workload::calls::Call;
 use crate::workload::report::{Finding, Rules};
@@ -10,7 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Maximum number of a transaction's reads that are compared pairwise.
 const READS_MAX: usize = 16;
 
-/// Finds two transactions whose writes interleave. `calls[i]` must be the call of `history.operations[i]`.
+/// Finds two transactions whose writes interleave. `calls[i]` must be the call of
+/// `history.operations[i]`.
 pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
     let committed = || {
         history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())

@@ -1,4 +1,5 @@
-//! Tests of the echo, ID, set, counter and register workloads, and of the checks common to all workloads.
+//! Tests of the echo, ID, set, counter and register workloads, and of the checks common to all
+//! workloads.
 
 use super::{assert_findings, finding_names, history, report, sentence};
 use serde_json::json;

@@ -1,10 +1,12 @@
-//! Tests of the transaction workloads: at which isolation levels, and under which rules, each anomaly is reported.
+//! Tests of the transaction workloads: at which isolation levels, and under which rules, each
+//! anomaly is reported.
 
 use super::{finding_names, history, sentence};
 use switchyard_history::workload::Workload::{self, TxnListAppend, TxnRwRegister};
 use switchyard_history::workload::{Options, check};
 
-/// Returns the names of the findings at each level, from read uncommitted to strict serializability.
+/// Returns the names of the findings at each level, from read uncommitted to strict
+/// serializability.
 fn levels(workload: Workload, script: &'static str) -> [String; 5] {
     Options::CONSISTENCY_MODELS.map(|name| {
         let mut options = Options::default();

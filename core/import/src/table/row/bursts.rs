@@ -33,7 +33,8 @@ struct BurstText<'a> {
 }
 
 impl Row<'_> {
-    /// Reads the bursts from their columns, or from a length such as `3 (2) 2`. Returns `None` for a plain length.
+    /// Reads the bursts from their columns, or from a length such as `3 (2) 2`. Returns `None` for
+    /// a plain length.
     pub fn bursts(&self) -> Result<Option<RowBursts>, ScenarioError> {
         if self.columns.bursts.is_empty() { self.listed_bursts() } else { self.column_bursts() }
     }

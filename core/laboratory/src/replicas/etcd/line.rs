@@ -4,10 +4,12 @@ use serde_json::{Value, json};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Index, ReplicaSet, Role, Term};
 
-/// The time of the first line. etcd's `validate.sh` sorts lines as text, so all times must have the same number of digits.
+/// The time of the first line. etcd's `validate.sh` sorts lines as text, so all times must have the
+/// same number of digits.
 const FIRST_TIME: usize = 1_000_000_000;
 
-/// The state of a replica in the specification, which has no pre-candidates and a durable commit index.
+/// The state of a replica in the specification, which has no pre-candidates and a durable commit
+/// index.
 #[derive(Clone, Copy, Default)]
 pub(super) struct State {
     pub role: Role,
@@ -31,7 +33,8 @@ pub(super) struct Message {
     pub from: ReplicaId,
     pub to: ReplicaId,
     pub term: Term,
-    /// A candidate's last entry, the entry before those of an append, or the last entry that is acknowledged.
+    /// A candidate's last entry, the entry before those of an append, or the last entry that is
+    /// acknowledged.
     pub index: Index,
     pub log_term: Term,
     pub entries: usize,
@@ -105,7 +108,8 @@ impl Line {
         });
         event["log"] = json!(last);
         event["conf"] = json!([voters.iter().map(etcd_node_id).collect::<Vec<_>>(), []]);
-        // The sort key of `validate.sh` begins after the second colon, so the order of these keys matters.
+        // The sort key of `validate.sh` begins after the second colon, so the order of these keys
+        // matters.
         format!("{{\"tag\":\"trace\",\"ts\":{},\"event\":{event}}}\n", FIRST_TIME + position)
     }
 }

@@ -8,8 +8,9 @@ use switchyard_consensus::{AnyMessage, Index, Term};
 
 /// Returns `None` for a message that the specification does not have.
 ///
-/// A snapshot becomes an append of the entries that it covers. The specification's own `MsgSnap` is such an append too, but
-/// it has no effect on a follower that has committed anything, and no line can receive its response.
+/// A snapshot becomes an append of the entries that it covers. The specification's own `MsgSnap` is
+/// such an append too, but it has no effect on a follower that has committed anything, and no line
+/// can receive its response.
 pub(super) fn translate(
     from: ReplicaId,
     to: ReplicaId,

@@ -1,4 +1,5 @@
-//! Tests that the store's guarantees hold under faults on every protocol, and fail without their mechanisms.
+//! Tests that the store's guarantees hold under faults on every protocol, and fail without their
+//! mechanisms.
 
 use super::{Store, answers, hunt, marks, store, summary_contains, verdict};
 use crate::store::Level;
@@ -72,7 +73,8 @@ fn weak_quorums_violate_every_level_but_monotonic_writes() {
     let weak_store = store(
         "{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}",
     );
-    // Only a read of several keys, or a store that reorders one client's writes, could break monotonic writes.
+    // Only a read of several keys, or a store that reorders one client's writes, could break
+    // monotonic writes.
     for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
         assert!(
             (0..200).any(|seed| weak_store.counterexample(seed, Condition::Not(level)).is_some()),

@@ -22,7 +22,8 @@ fn attack_outcomes(threat: &Threat) -> Vec<AttackOutcome> {
         .collect()
 }
 
-/// Asserts that the built-in `name` violates `guarantee`, that enabling `defence` prevents this, and that the last attack then ends with `outcome`.
+/// Asserts that the built-in `name` violates `guarantee`, that enabling `defence` prevents this,
+/// and that the last attack then ends with `outcome`.
 fn assert_defence_works(
     name: &str,
     guarantee: Guarantee,

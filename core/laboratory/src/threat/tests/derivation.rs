@@ -11,7 +11,8 @@ use super::{parsed, pick};
 use std::collections::HashMap;
 use switchyard_base::rng::Rng;
 
-/// All subterms of some terms, each with whether it is derivable. A shortest derivation needs no other terms.
+/// All subterms of some terms, each with whether it is derivable. A shortest derivation needs no
+/// other terms.
 struct Fixpoint(HashMap<Term, bool>);
 
 impl Fixpoint {
@@ -92,7 +93,8 @@ fn random_term(rng: &mut Rng, depth: u32) -> Term {
     }
 }
 
-/// Generates a scenario with random defences, whose attacker has every capability on every link, random initial access and random attacks.
+/// Generates a scenario with random defences, whose attacker has every capability on every link,
+/// random initial access and random attacks.
 fn random_threat(seed: u64) -> Threat {
     let rng = &mut Rng::stream(seed, "threat");
     let commands = ["{submit: {work: 50ms}}", "{cancel: 1}", "{drain: w1}", "{policy: lifo}"];

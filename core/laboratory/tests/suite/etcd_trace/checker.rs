@@ -1,4 +1,5 @@
-//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and shares no code with the export.
+//! Replays a trace under the rules of etcd's Raft. This substitutes for the TLC model checker, and
+//! shares no code with the export.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -180,7 +181,8 @@ impl Server {
         }
     }
 
-    /// Handles a message of the current term. Returns the index for the response, or `None` for a refusal.
+    /// Handles a message of the current term. Returns the index for the response, or `None` for a
+    /// refusal.
     fn accept(&mut self, message: &Message, entries: &[usize]) -> Option<usize> {
         let from = message.from.clone();
         match message.r#type.as_str() {

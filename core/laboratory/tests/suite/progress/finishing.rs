@@ -1,11 +1,13 @@
-//! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that lapses.
+//! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that
+//! lapses.
 
 use super::{run, run_into, summary_text};
 use switchyard_base::policy::Family as _;
 use switchyard_policies::place::Place;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
 
-/// Returns a scenario in which more tasks than a session keeps replies for arrive while 2 of 3 control nodes are down, and more arrive afterwards.
+/// Returns a scenario in which more tasks than a session keeps replies for arrive while 2 of 3
+/// control nodes are down, and more arrive afterwards.
 fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
     format!(
         "until: {until}s
@@ -66,7 +68,8 @@ script: [{at: 1s, crash: follower}, {at: 1s, crash: follower}]")
     assert_eq!(view.control.iter().map(|node| node.replica.last_index.0).max(), Some(2_001));
 }
 
-/// Returns a scenario for a node with 2 CPUs whose second container arrives at 5 s, while the task `first` runs and `second` waits.
+/// Returns a scenario for a node with 2 CPUs whose second container arrives at 5 s, while the task
+/// `first` runs and `second` waits.
 fn crowded(nodes: &str, queue: &str, extra_yaml: &str) -> String {
     format!(
         "until: 10m
@@ -137,7 +140,8 @@ script: [{{at: 10s, crash: w1}}]"
     }
 }
 
-/// During the cut the worker contacts followers, which send it more redirects than it is willing to follow.
+/// During the cut the worker contacts followers, which send it more redirects than it is willing to
+/// follow.
 #[test]
 fn a_worker_finds_the_leader_after_a_long_cut() {
     let world =
@@ -218,7 +222,9 @@ impl Sink for RuledOut {
     }
 }
 
-/// The expected fingerprints come from a release that scanned all nodes for each task. That release kept one balancer state for all candidate sets, so multi-CPU tasks are tested only with balancers whose state does not depend on the candidate set.
+/// The expected fingerprints come from a release that scanned all nodes for each task. That release
+/// kept one balancer state for all candidate sets, so multi-CPU tasks are tested only with
+/// balancers whose state does not depend on the candidate set.
 #[test]
 fn large_cluster_placement_matches_a_full_scan() {
     let mut sinks = (Fingerprint::default(), RuledOut::default());

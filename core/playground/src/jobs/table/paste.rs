@@ -15,7 +15,8 @@ const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TimeUnit {
-    /// `9 ms` becomes 0.009. Homework needs this, because its sheets must be the same in every version.
+    /// `9 ms` becomes 0.009. Homework needs this, because its sheets must be the same in every
+    /// version.
     Seconds,
     /// `9 ms` becomes 9 if all times have that unit. Otherwise they become seconds.
     AsWritten,
@@ -135,7 +136,8 @@ fn split_lines(text: &str) -> Vec<&str> {
     lines
 }
 
-/// Splits `line` at tabs, or else at pipes, semicolons, commas or spaces. A horizontal rule has no cells.
+/// Splits `line` at tabs, or else at pipes, semicolons, commas or spaces. A horizontal rule has no
+/// cells.
 fn cells(line: &str) -> Vec<&str> {
     let line = line.trim_matches([' ', '\r', '|']);
     if line.chars().all(|ch| "|-+:=,; \t".contains(ch)) {
@@ -150,7 +152,8 @@ fn cells(line: &str) -> Vec<&str> {
     }
 }
 
-/// Splits a line such as `P1 0 3 (2) 2 1` into cells. The burst list ends with the number after the last parenthesis.
+/// Splits a line such as `P1 0 3 (2) 2 1` into cells. The burst list ends with the number after the
+/// last parenthesis.
 fn with_bursts(line: &str) -> Option<Vec<&str>> {
     let (name, rest) = line.split_once(' ')?;
     let (arrival, rest) = rest.trim_start().split_once(' ')?;

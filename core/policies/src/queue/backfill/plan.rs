@@ -1,8 +1,12 @@
-//! The availability profiles of all machines, built from the running tasks' predicted ends and the waiting tasks' reservations.
+//! The availability profiles of all machines, built from the running tasks' predicted ends and the
+//! waiting tasks' reservations.
 //!
-//! A task that has run longer than predicted is expected to end imminently: every scheduling pass plans its end one microsecond from now.
+//! A task that has run longer than predicted is expected to end imminently: every scheduling pass
+//! plans its end one microsecond from now.
 //!
-//! The plan persists between passes. A pass compares the running tasks with those of the previous pass, and changes only what differs from the plan, so a task that ends as predicted changes nothing.
+//! The plan persists between passes. A pass compares the running tasks with those of the previous
+//! pass, and changes only what differs from the plan, so a task that ends as predicted changes
+//! nothing.
 
 use super::profile::{Amounts, AvailabilityProfile, FreeSpan};
 use crate::queue::{Cluster, Item};
@@ -24,7 +28,8 @@ pub(super) struct Plan {
     capacities: Vec<Amounts>,
     held: Vec<RunningTask>,
     now: Time,
-    /// The largest free amount of each resource in any interval released since this was last taken; `None` if nothing was released.
+    /// The largest free amount of each resource in any interval released since this was last taken;
+    /// `None` if nothing was released.
     pub max_freed: Option<Amounts>,
 }
 
@@ -41,7 +46,8 @@ struct RunningTask {
 }
 
 impl Plan {
-    /// Updates the plan from `cluster`. Returns `false` if the machines have changed, in which case the plan is rebuilt without reservations.
+    /// Updates the plan from `cluster`. Returns `false` if the machines have changed, in which case
+    /// the plan is rebuilt without reservations.
     pub fn observe(&mut self, now: Time, cluster: &Cluster) -> bool {
         let mut capacities = Vec::with_capacity(self.profiles.len());
         let mut same_machines = true;
@@ -95,7 +101,8 @@ impl Plan {
         self.max_freed = Some(EVERYTHING);
     }
 
-    /// Updates the plan from the previous pass's running tasks to `held`. The tasks are mostly in the same order.
+    /// Updates the plan from the previous pass's running tasks to `held`. The tasks are mostly in
+    /// the same order.
     fn sync_running(&mut self, held: Vec<RunningTask>) {
         let previous = std::mem::replace(&mut self.held, held);
         let mut previous = previous.into_iter().peekable();
@@ -146,7 +153,9 @@ impl Plan {
         Some(slot.start + self.profiles[self.index_of(slot.node)?].time_for(item.remaining))
     }
 
-    /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no machine is large enough. If the task has a `current` slot, only a slot before it is returned.
+    /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no
+    /// machine is large enough. If the task has a `current` slot, only a slot before it is
+    /// returned.
     pub fn earliest_slot(
         &mut self,
         item: &Item,

@@ -1,4 +1,6 @@
-//! The availability profile of one machine: its free resources as a step function of time, stored in blocks of steps. A change touches only the steps in its interval, and each block's minimum and maximum are computed lazily.
+//! The availability profile of one machine: its free resources as a step function of time, stored
+//! in blocks of steps. A change touches only the steps in its interval, and each block's minimum
+//! and maximum are computed lazily.
 
 mod windows;
 
@@ -10,7 +12,8 @@ use windows::WindowBounds;
 /// CPU, memory and disk. An amount is negative if more is reserved than will be free.
 pub(super) type Amounts = [i64; 3];
 
-/// Maximum number of steps before a block is split. Neighbours with at most half as many together are merged.
+/// Maximum number of steps before a block is split. Neighbours with at most half as many together
+/// are merged.
 const BLOCK_MAX: usize = 32;
 
 #[inline]
@@ -27,7 +30,8 @@ pub(super) struct AvailabilityProfile {
     pub node: NodeId,
     /// The machine's speed, in thousandths.
     pub speed: u32,
-    /// Invariant: never empty, and no block is. Steps ascend; the first is now, the last goes on for ever.
+    /// Invariant: never empty, and no block is. Steps ascend; the first is now, the last goes on
+    /// for ever.
     blocks: Vec<Block>,
     /// Start time of each block's first step.
     begins: Vec<Time>,
@@ -141,7 +145,8 @@ impl AvailabilityProfile {
         }
     }
 
-    /// Adds `change` to the free resources in `from..to`, and returns the new maximum of each in that interval.
+    /// Adds `change` to the free resources in `from..to`, and returns the new maximum of each in
+    /// that interval.
     pub fn add_free(&mut self, from: Time, to: Time, change: &Amounts) -> Amounts {
         let mut max_free = FreeRange::EMPTY.max;
         if from >= to {
@@ -191,7 +196,8 @@ impl AvailabilityProfile {
         StepIndex { step: index.step + 1, ..index }
     }
 
-    /// Makes a `change` that was applied to the whole step at `last` end at `to`. No step begins at [`Time::NEVER`].
+    /// Makes a `change` that was applied to the whole step at `last` end at `to`. No step begins at
+    /// [`Time::NEVER`].
     fn end_change(&mut self, last: StepIndex, to: Time, change: &Amounts) {
         let steps = &mut self.blocks[last.block].steps;
         let after = StepIndex { step: last.step + 1, ..last };
@@ -235,7 +241,8 @@ impl AvailabilityProfile {
         }
     }
 
-    /// Returns the resources that are continuously free from now, stopping once they fall below `min_need`.
+    /// Returns the resources that are continuously free from now, stopping once they fall below
+    /// `min_need`.
     pub fn free_span(&self, min_need: &Amounts) -> FreeSpan {
         let mut free = self.blocks[0].steps[0].free;
         let mut minima = vec![(self.blocks[0].steps[0].at, free)];

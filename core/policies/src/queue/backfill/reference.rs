@@ -1,4 +1,5 @@
-//! A simple reference implementation of backfilling, for tests. Every pass rebuilds the whole plan, and every task searches for a slot. [`Backfill`] must make the same decisions, including ties.
+//! A simple reference implementation of backfilling, for tests. Every pass rebuilds the whole plan,
+//! and every task searches for a slot. [`Backfill`] must make the same decisions, including ties.
 
 use crate::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
@@ -24,7 +25,8 @@ struct Plan {
 struct AvailabilityProfile {
     node: NodeId,
     speed: u32,
-    /// Start times and free resources. Each step lasts until the next, and the last for ever. Invariant: times ascend, and the first is now.
+    /// Start times and free resources. Each step lasts until the next, and the last for ever.
+    /// Invariant: times ascend, and the first is now.
     steps: Vec<(Time, Resources)>,
 }
 
@@ -50,7 +52,8 @@ impl Plan {
         self.profiles.iter_mut().find(|profile| profile.node == node)
     }
 
-    /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no machine is large enough.
+    /// Returns the earliest slot for a task, with ties going to the lowest node, or `None` if no
+    /// machine is large enough.
     pub fn earliest(&self, item: &Item) -> Option<ReservedSlot> {
         let slots = self.profiles.iter().filter_map(|profile| {
             let start = profile.earliest(&item.demand, profile.time_for(item.remaining))?;
@@ -93,7 +96,8 @@ impl AvailabilityProfile {
         Duration(u64::try_from(time).unwrap_or(u64::MAX).max(1))
     }
 
-    /// Returns the index of a step that begins at `at`, splitting one if necessary. `at` must not be in the past.
+    /// Returns the index of a step that begins at `at`, splitting one if necessary. `at` must not
+    /// be in the past.
     fn step_at(&mut self, at: Time) -> usize {
         let after = self.steps.partition_point(|(start, _)| *start <= at);
         if self.steps[after - 1].0 == at {
@@ -146,7 +150,8 @@ struct ReferenceBackfill {
     next: Option<(usize, NodeId)>,
 }
 
-/// A waiting task. The item's `mark` is its reserved start time plus 1, or 0 if it has no reservation.
+/// A waiting task. The item's `mark` is its reserved start time plus 1, or 0 if it has no
+/// reservation.
 #[derive(Clone)]
 struct Waiting {
     item: Item,

@@ -1,4 +1,5 @@
-//! Waiting tasks in arrival order, with a segment tree of the minimum request in each range. The tree finds the first task that fits a gap without scanning all earlier ones.
+//! Waiting tasks in arrival order, with a segment tree of the minimum request in each range. The
+//! tree finds the first task that fits a gap without scanning all earlier ones.
 //!
 //! Removing a task leaves an empty entry. Compaction later closes these holes.
 
@@ -54,7 +55,8 @@ pub(super) struct WaitList {
     /// Invariant: every entry before this index is empty.
     first: usize,
     count: usize,
-    /// The segment tree, with the root at 0 and the children of p at 2p + 1 and 2p + 2. Its leaves correspond to `entries`.
+    /// The segment tree, with the root at 0 and the children of p at 2p + 1 and 2p + 2. Its leaves
+    /// correspond to `entries`.
     tree: Vec<MinRequest>,
 }
 
@@ -147,7 +149,8 @@ impl WaitList {
         }
     }
 
-    /// Returns the first index at or after `from` whose task satisfies `predicate`. If a task satisfies it, so must the minimum request of any set that contains the task.
+    /// Returns the first index at or after `from` whose task satisfies `predicate`. If a task
+    /// satisfies it, so must the minimum request of any set that contains the task.
     pub fn find(&self, from: usize, predicate: impl Fn(&MinRequest) -> bool) -> Option<usize> {
         let first_leaf = self.width().checked_sub(1)?;
         let mut node = first_leaf + from;
@@ -162,7 +165,8 @@ impl WaitList {
                 node = 2 * node + 1;
                 continue;
             }
-            // Move to the next range: climb while this is a right child, then step to the right sibling.
+            // Move to the next range: climb while this is a right child, then step to the right
+            // sibling.
             while node > 0 && node.is_multiple_of(2) {
                 node = (node - 1) / 2;
             }

@@ -1,8 +1,14 @@
 //! The queue of the `priority` discipline when aging is enabled.
 //!
-//! Each task's priority number falls once per interval, at its own phase: the time at which it was queued, modulo the interval. The tasks whose phase has passed in the current interval keep their relative order, and so do the others, one step behind. The next task is therefore either the first of all tasks in that fixed order, or the first of those whose phase has passed.
+//! Each task's priority number falls once per interval, at its own phase: the time at which it was
+//! queued, modulo the interval. The tasks whose phase has passed in the current interval keep their
+//! relative order, and so do the others, one step behind. The next task is therefore either the
+//! first of all tasks in that fixed order, or the first of those whose phase has passed.
 //!
-//! A binary heap by the priorities before aging defines the order in which tasks are listed. The first few appear in the trace as a decision's candidates, so the heap's layout affects every trace fingerprint. The layout is that of [`TaskHeap`](crate::queue::task_heap::TaskHeap), with an index that makes any removal cheap.
+//! A binary heap by the priorities before aging defines the order in which tasks are listed. The
+//! first few appear in the trace as a decision's candidates, so the heap's layout affects every
+//! trace fingerprint. The layout is that of [`TaskHeap`](crate::queue::task_heap::TaskHeap), with
+//! an index that makes any removal cheap.
 
 use super::search_tree::SearchTree;
 use crate::queue::Item;
@@ -16,7 +22,8 @@ pub(super) struct AgingQueue {
     /// Invariant: above 0.
     interval: Duration,
     step: i64,
-    /// The tasks by phase, ranked by their priority number as of the run's first interval, then tie-breaker, then ID.
+    /// The tasks by phase, ranked by their priority number as of the run's first interval, then
+    /// tie-breaker, then ID.
     tree: SearchTree<(i128, i64, TaskId)>,
     /// Tasks with their keys in `tree`.
     heap: Vec<(HeapEntry, u128)>,
@@ -25,7 +32,8 @@ pub(super) struct AgingQueue {
     pushes: u64,
 }
 
-/// Builds a tree key from a `phase` and a `count` that distinguishes equal phases. The count's bits are reversed to keep the tree shallow.
+/// Builds a tree key from a `phase` and a `count` that distinguishes equal phases. The count's bits
+/// are reversed to keep the tree shallow.
 fn key(phase: u64, count: u64) -> u128 {
     u128::from(phase) << 64 | u128::from(count.reverse_bits())
 }
@@ -85,7 +93,8 @@ impl AgingQueue {
         self.positions.get(&first).copied()
     }
 
-    /// Removes the entry at `index`, with the result of swapping in the last entry and running Floyd's heap construction. Only the path from the gap to the root can be out of order.
+    /// Removes the entry at `index`, with the result of swapping in the last entry and running
+    /// Floyd's heap construction. Only the path from the gap to the root can be out of order.
     fn take(&mut self, index: usize) -> Option<Item> {
         self.swap(index, self.heap.len() - 1);
         let (taken, key) = self.heap.pop()?;

@@ -1,7 +1,8 @@
-//! A radix priority search tree, which finds the point of minimum rank among those whose key is at most a bound.
+//! A radix priority search tree, which finds the point of minimum rank among those whose key is at
+//! most a bound.
 //!
-//! McCreight, *Priority Search Trees* (1985). It is a heap by ranks and a trie by the bits of keys, so every operation walks
-//! one path, which is no longer than a key, and nothing is ever balanced.
+//! McCreight, *Priority Search Trees* (1985). It is a heap by ranks and a trie by the bits of keys,
+//! so every operation walks one path, which is no longer than a key, and nothing is ever balanced.
 
 /// A rank and a key. No two points have the same key.
 type Point<R> = (R, u128);
@@ -53,7 +54,8 @@ impl<R: Copy + Ord> SearchTree<R> {
         let mut bit = self.top_bit;
         let mut min = None;
         while let Some(node) = link {
-            // A subtree left of the bound's path lies entirely within the bound, and its root is its minimum.
+            // A subtree left of the bound's path lies entirely within the bound, and its root is
+            // its minimum.
             let within = [point(link), point(&node.children[0])]
                 .into_iter()
                 .flatten()
@@ -74,7 +76,8 @@ fn point<R: Copy>(link: &Link<R>) -> Option<Point<R>> {
     link.as_ref().map(|node| node.point)
 }
 
-/// Removes the point with `key`. The smaller child point replaces it, and is then removed recursively.
+/// Removes the point with `key`. The smaller child point replaces it, and is then removed
+/// recursively.
 fn remove<R: Copy + Ord>(link: &mut Link<R>, mut key: u128, bit: u128) {
     let Some(node) = link else { return };
     if node.point.1 == key {

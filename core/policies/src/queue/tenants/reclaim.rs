@@ -1,12 +1,19 @@
-//! Reclaiming of borrowed shares: the running tasks that are preempted for the first task of a tenant.
+//! Reclaiming of borrowed shares: the running tasks that are preempted for the first task of a
+//! tenant.
 //!
-//! A task is preempted only if its tenant has a larger share than the waiting tenant will have, and at least as large a share without the task. This is Kueue's fair-sharing strategy `LessThanOrEqualToFinalShare`, which ensures that a preemption is never reversed by another. Victims come from the largest share first, most recently started task first. A second pass, in reverse order, spares every unnecessary victim. The machine with the fewest victims is chosen, and ties go to the one whose first victim has the largest share.
+//! A task is preempted only if its tenant has a larger share than the waiting tenant will have, and
+//! at least as large a share without the task. This is Kueue's fair-sharing strategy
+//! `LessThanOrEqualToFinalShare`, which ensures that a preemption is never reversed by another.
+//! Victims come from the largest share first, most recently started task first. A second pass, in
+//! reverse order, spares every unnecessary victim. The machine with the fewest victims is chosen,
+//! and ties go to the one whose first victim has the largest share.
 
 use super::{Amounts, Share, TenantQueues, add};
 use crate::queue::{Cluster, Held, Item, Machine};
 
 impl TenantQueues {
-    /// Returns the indices in `cluster.held` of the tasks to preempt for `head`, or `None` if it cannot reclaim enough.
+    /// Returns the indices in `cluster.held` of the tasks to preempt for `head`, or `None` if it
+    /// cannot reclaim enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();
         let final_share =
@@ -47,7 +54,8 @@ impl TenantQueues {
         best
     }
 
-    /// Returns the `candidates` to preempt so that `head` fits on `machine`. `final_share` is the share that its tenant will then have.
+    /// Returns the `candidates` to preempt so that `head` fits on `machine`. `final_share` is the
+    /// share that its tenant will then have.
     fn victims_on_machine(
         &self,
         machine: &Machine,
@@ -72,7 +80,8 @@ impl TenantQueues {
                 });
                 let share = self.share_with(tenant, &holdings);
                 let share_after = self.share_with(tenant, &subtract_demand(&holdings, item));
-                // If the victim's tenant ended up tied with the waiting one, it could win the freed capacity back.
+                // If the victim's tenant ended up tied with the waiting one, it could win the freed
+                // capacity back.
                 let keeps_enough = !share_after.is_less_than(&final_share)
                     && self.share(head).is_less_than(&share_after);
                 if keeps_enough && next.is_none_or(|(_, max_share)| max_share.is_less_than(&share))

@@ -32,9 +32,11 @@ pub enum Table {
     Events,
     /// The role changes of control nodes.
     RoleChanges,
-    /// Outages. Each is written when it begins and again when it ends, and the later row replaces the earlier.
+    /// Outages. Each is written when it begins and again when it ends, and the later row replaces
+    /// the earlier.
     Outages,
-    /// Time series of metrics. Their intervals widen as the run grows, so the rows of a batch replace all earlier ones.
+    /// Time series of metrics. Their intervals widen as the run grows, so the rows of a batch
+    /// replace all earlier ones.
     Metrics,
     /// The evaluated expectations of a finished run.
     Claims,
@@ -71,7 +73,8 @@ impl Table {
     }
 }
 
-/// Buffered rows of several tables. Their strings share one buffer, so a reused batch does not allocate.
+/// Buffered rows of several tables. Their strings share one buffer, so a reused batch does not
+/// allocate.
 #[derive(Default)]
 pub struct Batch {
     slots: [Vec<Slot>; LAYOUT.len()],

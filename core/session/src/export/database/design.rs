@@ -1,4 +1,5 @@
-//! The design of a parameter sweep: the part of its plan that a database stores. A sweep runs each setting with many seeds, and each such run is a trial.
+//! The design of a parameter sweep: the part of its plan that a database stores. A sweep runs each
+//! setting with many seeds, and each such run is a trial.
 
 use crate::race::Setting;
 use serde::{Deserialize, Serialize};
@@ -12,7 +13,8 @@ const TRIALS_MAX: usize = 10_000_000;
 /// The maximum number of metrics in a sweep.
 const METRICS_MAX: usize = 1_000;
 
-/// The part of a sweep's plan that is needed to analyse its trials. The fields are part of the stored format.
+/// The part of a sweep's plan that is needed to analyse its trials. The fields are part of the
+/// stored format.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Design {
     /// The title of the plan, or else of its scenario.
@@ -35,7 +37,8 @@ pub struct Design {
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stop {
-    /// The maximum half-width of the first metric's confidence interval, as a fraction of its mean. Every setting must reach it.
+    /// The maximum half-width of the first metric's confidence interval, as a fraction of its mean.
+    /// Every setting must reach it.
     pub within: f64,
 }
 
@@ -43,7 +46,8 @@ impl Design {
     /// Checks that the design is within the limits.
     ///
     /// # Errors
-    /// Returns an error if a field is invalid. The message names the first such field as it is spelt in a plan.
+    /// Returns an error if a field is invalid. The message names the first such field as it is
+    /// spelt in a plan.
     pub fn check(&self) -> Result<(), String> {
         let Self { settings, figures: metrics, seeds, .. } = self;
         let max_seeds = TRIALS_MAX / settings.len().max(1);
@@ -73,13 +77,16 @@ impl Design {
         self.first_seed.parse::<u64>().unwrap_or(0).wrapping_add(replication as u64)
     }
 
-    /// Returns whether utilisation is one of the metrics and includes the CPU that the containers of `scenario` reserve.
+    /// Returns whether utilisation is one of the metrics and includes the CPU that the containers
+    /// of `scenario` reserve.
     pub fn has_reserved_utilisation(&self, scenario: &str) -> bool {
         self.figures.iter().any(|key| key == "utilisation")
             && RunConfig::parse(scenario).is_ok_and(|config| config.scenario.reserves_cpu())
     }
 
-    /// Returns a hash of everything that determines a trial's result. The number of seeds and the scenario's title and summary are excluded, so that seeds can be added and the texts corrected.
+    /// Returns a hash of everything that determines a trial's result. The number of seeds and the
+    /// scenario's title and summary are excluded, so that seeds can be added and the texts
+    /// corrected.
     #[doc(hidden)]
     pub fn identity(&self, scenario: &str) -> String {
         // `Scenario::to_yaml` writes each string on a single line.
@@ -87,7 +94,8 @@ impl Design {
         self.key(&scenario.split_inclusive('\n').filter(|line| !is_prose(line)).collect::<String>())
     }
 
-    /// Returns the key under which a sweep is first stored: a hash of the scenario and of the design without its number of seeds.
+    /// Returns the key under which a sweep is first stored: a hash of the scenario and of the
+    /// design without its number of seeds.
     pub fn key(&self, scenario: &str) -> String {
         let hashed_fields = serde_json::json!([
             self.version,

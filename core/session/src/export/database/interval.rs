@@ -1,4 +1,5 @@
-//! Presents a sweep's means and confidence intervals as numbers, as text and on an axis. The terminal, SVG and web outputs share this code.
+//! Presents a sweep's means and confidence intervals as numbers, as text and on an axis. The
+//! terminal, SVG and web outputs share this code.
 
 use crate::race::Estimate;
 
@@ -8,7 +9,8 @@ pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
     [estimate.map(|estimate| estimate.mean), end(0), end(1)]
 }
 
-/// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant digit.
+/// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant
+/// digit.
 pub fn spread(estimate: Option<Estimate>) -> String {
     match numbers(estimate) {
         [Some(f64::INFINITY), ..] => "∞".to_owned(),

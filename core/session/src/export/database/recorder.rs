@@ -57,7 +57,8 @@ pub struct Recorder {
     classes: BTreeSet<ClassId>,
     /// The nodes whose names have been written.
     nodes: BTreeSet<NodeId>,
-    /// Role changes that are not yet written, because the names of control nodes must be looked up in the `World`.
+    /// Role changes that are not yet written, because the names of control nodes must be looked up
+    /// in the `World`.
     roles: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
     replicas: Vec<String>,
 }
@@ -109,7 +110,8 @@ impl Reached {
         Self::from_world(world, fingerprint)
     }
 
-    /// Returns the cells for the columns `state`, `reached_us`, `events`, `fingerprint` and `claims_met`.
+    /// Returns the cells for the columns `state`, `reached_us`, `events`, `fingerprint` and
+    /// `claims_met`.
     pub fn cells(&self) -> [Cell<'_>; 5] {
         row![self.state, self.now, self.events, &self.fingerprint, self.claims_met]
     }
@@ -159,7 +161,8 @@ impl Recorder {
         }
     }
 
-    /// Adds the pending rows that need names from `world`. Call this between steps, at least once every thousand steps.
+    /// Adds the pending rows that need names from `world`. Call this between steps, at least once
+    /// every thousand steps.
     pub fn gather(&mut self, world: &World) {
         let mut lifecycles = std::mem::take(&mut self.lifecycles);
         lifecycles.take_ended(world).for_each(|lifecycle| self.add_task(world, &lifecycle));
@@ -224,7 +227,8 @@ impl Recorder {
         }
     }
 
-    /// Adds the rows of [`metrics::write`], with the same rounding. Call this at most once per batch.
+    /// Adds the rows of [`metrics::write`], with the same rounding. Call this at most once per
+    /// batch.
     pub fn add_metrics(&mut self, world: &World) {
         let mut table = Vec::new();
         metrics::write(&world.metrics().series, world.now(), &mut table)
@@ -267,7 +271,8 @@ impl Sink for Recorder {
     }
 }
 
-/// Returns whether `kind` occurs for every task, request or message. Outages and role changes are never routine.
+/// Returns whether `kind` occurs for every task, request or message. Outages and role changes are
+/// never routine.
 fn is_routine(kind: &EventKind) -> bool {
     match kind {
         EventKind::TaskArrived { .. }

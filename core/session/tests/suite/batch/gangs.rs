@@ -1,4 +1,5 @@
-//! Tests of gang scheduling: a gang's tasks start and stop together, and gangs never deadlock each other.
+//! Tests of gang scheduling: a gang's tasks start and stop together, and gangs never deadlock each
+//! other.
 
 use super::{Run, built_in, parse};
 use switchyard_base::clock::{Duration, SECOND, Time};
@@ -8,7 +9,8 @@ use switchyard_scenario::{Batch, Distribution, GangAdmission, Scenario};
 use switchyard_trace::trace::JobEvent;
 use switchyard_world::world::World;
 
-/// Returns a scenario with two gangs that each fit alone, on one to four nodes of random size. `base` must have at least two jobs.
+/// Returns a scenario with two gangs that each fit alone, on one to four nodes of random size.
+/// `base` must have at least two jobs.
 fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
     let mut rng = Rng::stream(seed, "gangs");
     let mut scenario = Scenario { seed, ..base.clone() };
@@ -31,7 +33,8 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
     Scenario { batch: Some(batch.into()), ..scenario }
 }
 
-/// Returns the number of seeds below `seeds` with which a job is left waiting. Set the environment variable `GANG_SEEDS` to test more.
+/// Returns the number of seeds below `seeds` with which a job is left waiting. Set the environment
+/// variable `GANG_SEEDS` to test more.
 fn count_deadlocks(gangs: &[GangAdmission], seeds: u64) -> usize {
     let base = built_in("gang-deadlock", &[("until", "null"), ("expect", "{}")]);
     let is_blocked = |seed: &u64| {

@@ -1,4 +1,5 @@
-//! Tests of batch queues: guaranteed shares are lent and reclaimed, and the work lost to preemption is counted.
+//! Tests of batch queues: guaranteed shares are lent and reclaimed, and the work lost to preemption
+//! is counted.
 
 use super::{Run, built_in, parse};
 use switchyard_base::clock::{SECOND, Time};
@@ -76,7 +77,8 @@ batch:
     assert_eq!(run.view.tally.preempted, 20);
 }
 
-/// Runs ten processors on which queue `a` runs `jobs`, and queue `b` submits a stage with `demand` at 10 s.
+/// Runs ten processors on which queue `a` runs `jobs`, and queue `b` submits a stage with `demand`
+/// at 10 s.
 fn run_competing_queues(jobs: &str, demand: &str) -> Run {
     let text = format!(
         "nodes: [{{cpu: 10}}]

@@ -18,7 +18,8 @@ batch:
         - {{name: reduce, tasks: 2, service: {{fixed: 30s}}, skew: {skew}}}"
         )))
     };
-    // The maps run in two waves and output 160 units. A reducer needs half, of which three quarters are remote: 6 s.
+    // The maps run in two waves and output 160 units. A reducer needs half, of which three quarters
+    // are remote: 6 s.
     assert_eq!(run(0.0).metric("makespan"), 20.0 + 6.0 + 30.0);
     // The partitions are in the ratio 1 to 1/2, so the first has 4/3 of the mean size.
     assert!((run(1.0).metric("makespan") - (20.0 + 36.0 * 4.0 / 3.0)).abs() < 0.001);

@@ -1,4 +1,5 @@
-//! Randomised tests of batch jobs, queues and policies, alongside other tasks and under random faults.
+//! Randomised tests of batch jobs, queues and policies, alongside other tasks and under random
+//! faults.
 
 use super::{Run, parse};
 use std::collections::BTreeMap;

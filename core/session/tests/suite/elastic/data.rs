@@ -9,7 +9,8 @@ use switchyard_world::world::World;
 
 #[test]
 fn fifth_node_moves_the_expected_fraction_of_shards() {
-    // The moved fraction of 40,000 shards has a relative standard deviation of 1%. On a hash ring, it is one over the square root of the number of points.
+    // The moved fraction of 40,000 shards has a relative standard deviation of 1%. On a hash ring,
+    // it is one over the square root of the number of points.
     for (partitioner, expected, tolerance) in [
         ("rendezvous", 0.2, 0.02),
         ("jump", 0.2, 0.02),

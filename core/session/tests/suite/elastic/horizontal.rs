@@ -5,7 +5,8 @@ use serde_json::Value;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
 
-/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis, and any limit that restricted it.
+/// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis,
+/// and any limit that restricted it.
 fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
     let decision = |(second, adjustment)| match adjustment {
         Adjustment::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),
@@ -14,7 +15,11 @@ fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
     run.adjustments().filter_map(decision).collect()
 }
 
-/// Builds a scenario that reproduces a `kube/hpa` reference case at the autoscaler's first evaluation. Each ready container has a node, unready ones find none, and one without metrics gets its node just before the evaluation. The load consists of requests for 0.1 CPU that outlast the run. A custom metric's value is represented by 100 requests, with the target scaled to match.
+/// Builds a scenario that reproduces a `kube/hpa` reference case at the autoscaler's first
+/// evaluation. Each ready container has a node, unready ones find none, and one without metrics
+/// gets its node just before the evaluation. The load consists of requests for 0.1 CPU that outlast
+/// the run. A custom metric's value is represented by 100 requests, with the target scaled to
+/// match.
 fn scenario_for_case(case: &Value) -> String {
     let replicas = case["current_replicas"].as_u64().unwrap();
     let pods = case["pods"].as_array().cloned().unwrap_or_default();
@@ -66,7 +71,8 @@ fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
     }
 }
 
-/// Runs a service that starts with one container and receives `requests` requests that outlast the run.
+/// Runs a service that starts with one container and receives `requests` requests that outlast the
+/// run.
 fn flooded(requests: usize, scaler: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 80s

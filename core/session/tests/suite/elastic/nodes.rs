@@ -6,7 +6,8 @@ use switchyard_trace::trace::{Adjustment, EventKind, Retirement};
 use switchyard_world::view::Health;
 use switchyard_world::world::World;
 
-/// Runs `replicas` containers that request one CPU each, so that none fits on the scenario's fixed node.
+/// Runs `replicas` containers that request one CPU each, so that none fits on the scenario's fixed
+/// node.
 fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 15m
@@ -160,7 +161,8 @@ script: [{at: 0, add_node: {}}, {at: 0, remove_node: w2}]",
     assert!(run.metric("pools.reclaimed") >= 2.0);
 }
 
-/// Recomputes the bill from the events in integers, at prices high enough that a cent is a tiny part of it.
+/// Recomputes the bill from the events in integers, at prices high enough that a cent is a tiny
+/// part of it.
 #[test]
 fn the_bill_is_node_hours_times_price_to_the_cent() {
     for seed in 0..6 {

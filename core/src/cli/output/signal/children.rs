@@ -1,23 +1,28 @@
 //! Child processes, none of which may outlive the program.
 //!
-//! Each child leads a process group, which is killed as a whole. On Linux the program is also a subreaper: it adopts orphaned descendants, and so can find daemons that have left their groups.
+//! Each child leads a process group, which is killed as a whole. On Linux the program is also a
+//! subreaper: it adopts orphaned descendants, and so can find daemons that have left their groups.
 
 use std::ffi::{CStr, CString, c_int};
 use std::ptr;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicI32, Ordering::SeqCst};
 
-/// The IDs of the live process groups; 0 marks a free slot. Two concurrent runs of 100 nodes need 200 slots.
+/// The IDs of the live process groups; 0 marks a free slot. Two concurrent runs of 100 nodes need
+/// 200 slots.
 static GROUPS: [AtomicI32; 4_096] = [const { AtomicI32::new(0) }; _];
-/// The path of the `/proc` file that lists this process's children, and the PIDs of inherited children that must not be killed, such as the `tee` in a shell's `>(tee log)`.
+/// The path of the `/proc` file that lists this process's children, and the PIDs of inherited
+/// children that must not be killed, such as the `tee` in a shell's `>(tee log)`.
 static ADOPTION: OnceLock<(CString, Vec<i32>)> = OnceLock::new();
-/// The maximum number of passes over the orphans. Several are needed, because killing a process orphans its children.
+/// The maximum number of passes over the orphans. Several are needed, because killing a process
+/// orphans its children.
 const ROUNDS_MAX: usize = 100;
 
 /// A process group, which is killed when this is dropped or the program ends.
 pub struct ProcessGroup {
     id: i32,
-    /// The group's slot in `GROUPS`, or `None` if the table was full. In that case only dropping kills the group.
+    /// The group's slot in `GROUPS`, or `None` if the table was full. In that case only dropping
+    /// kills the group.
     slot: Option<&'static AtomicI32>,
 }
 
@@ -44,7 +49,8 @@ impl Drop for ProcessGroup {
     }
 }
 
-/// Arranges for all remaining child processes to be killed on exit or on a signal. Must be called before a child is spawned.
+/// Arranges for all remaining child processes to be killed on exit or on a signal. Must be called
+/// before a child is spawned.
 pub fn supervise() {
     extern "C" fn on_exit() {
         kill_groups();
@@ -81,7 +87,8 @@ pub fn kill_groups() {
     }
 }
 
-/// Kills the process `id`, or the group `-id` if `id` is negative, and reaps those killed processes that are our children.
+/// Kills the process `id`, or the group `-id` if `id` is negative, and reaps those killed processes
+/// that are our children.
 fn kill(id: i32) {
     // SAFETY: `waitpid` accepts a null status pointer.
     unsafe {
@@ -92,9 +99,11 @@ fn kill(id: i32) {
     }
 }
 
-/// Reads as many PIDs from `file` as fit in `buffer`, without allocating. A PID without a trailing space was truncated and is skipped.
+/// Reads as many PIDs from `file` as fit in `buffer`, without allocating. A PID without a trailing
+/// space was truncated and is skipped.
 fn read_pids<'b>(file: &CStr, buffer: &'b mut [u8; 4_096]) -> impl Iterator<Item = i32> + use<'b> {
-    // SAFETY: the path ends in NUL, and the length is the buffer's. If `open` fails, so do the other calls.
+    // SAFETY: the path ends in NUL, and the length is the buffer's. If `open` fails, so do the
+    // other calls.
     let length = unsafe {
         let descriptor = libc::open(file.as_ptr(), libc::O_RDONLY | libc::O_CLOEXEC);
         let length = libc::read(descriptor, buffer.as_mut_ptr().cast(), buffer.len());

@@ -1,4 +1,5 @@
-//! Invokes Slurm's `sbatch` and `squeue`, independently of the defaults that environment variables set for them.
+//! Invokes Slurm's `sbatch` and `squeue`, independently of the defaults that environment variables
+//! set for them.
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::{Deserialize, Serialize};
@@ -7,11 +8,13 @@ use std::process::Command;
 use std::{env, fs};
 
 const FILE: &str = "submitted.json";
-/// The environment variables to unset, because they would override `#SBATCH` lines that the next invocation relies on.
+/// The environment variables to unset, because they would override `#SBATCH` lines that the next
+/// invocation relies on.
 const OVERRIDES: [&str; 5] =
     ["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SBATCH_OUTPUT", "SBATCH_ERROR", "SBATCH_OPEN_MODE"];
 
-/// A record of a sweep's latest job array, stored in the folder of its parts until the array has ended.
+/// A record of a sweep's latest job array, stored in the folder of its parts until the array has
+/// ended.
 #[derive(Serialize, Deserialize)]
 pub struct Submitted {
     /// The job ID as `sbatch --parsable` prints it: `ID` or `ID;CLUSTER`.
@@ -37,7 +40,8 @@ impl Submitted {
     }
 }
 
-/// Returns the number of parts that are pending or running. The array is matched by ID, because a cluster may rename jobs, or by name, because a user may have submitted the script manually.
+/// Returns the number of parts that are pending or running. The array is matched by ID, because a
+/// cluster may rename jobs, or by name, because a user may have submitted the script manually.
 pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<usize> {
     let job = submitted.map_or("", |submitted| &submitted.job);
     let (id, cluster) =

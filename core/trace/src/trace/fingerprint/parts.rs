@@ -1,6 +1,10 @@
-//! Hashes an event from its parts (header, kind and candidates), inlined at the point where the event is emitted.
+//! Hashes an event from its parts (header, kind and candidates), inlined at the point where the
+//! event is emitted.
 //!
-//! The kind is a compile-time constant there, so only the hashing remains: no event is built, matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline. [`Fingerprint::take`] is the reference implementation. The golden fingerprint test keeps both in agreement: it uses these functions natively, and `take` in wasm.
+//! The kind is a compile-time constant there, so only the hashing remains: no event is built,
+//! matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline.
+//! [`Fingerprint::take`] is the reference implementation. The golden fingerprint test keeps both in
+//! agreement: it uses these functions natively, and `take` in wasm.
 
 use super::Fingerprint;
 use crate::trace::{Candidate, EventKind, MessageKind, Site};
@@ -10,7 +14,8 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_consensus::AnyNote;
 
-/// The discriminants of [`EventKind::Consensus`] and [`EventKind::Protocol`]. Released fingerprints depend on them.
+/// The discriminants of [`EventKind::Consensus`] and [`EventKind::Protocol`]. Released fingerprints
+/// depend on them.
 const CONSENSUS: isize = 26;
 const PROTOCOL: isize = 77;
 
@@ -64,7 +69,8 @@ impl Fingerprint {
             }
             other => return *self = self.with(other),
         }
-        // The inlined kinds own no heap data, and calling their destructor would force them into memory.
+        // The inlined kinds own no heap data, and calling their destructor would force them into
+        // memory.
         std::mem::forget(kind);
     }
 
@@ -105,7 +111,8 @@ impl Fingerprint {
         }
     }
 
-    /// Returns the fingerprint with `value` hashed in. Out of line and by value, so that the hash stays in a register on both sides of the call.
+    /// Returns the fingerprint with `value` hashed in. Out of line and by value, so that the hash
+    /// stays in a register on both sides of the call.
     #[inline(never)]
     fn with(mut self, value: impl Hash) -> Self {
         value.hash(&mut self);

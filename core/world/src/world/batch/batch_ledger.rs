@@ -1,6 +1,8 @@
-//! The leader's accounting of waiting and assigned batch tasks, and the resulting recalls (orders to a worker to stop a task and return it).
+//! The leader's accounting of waiting and assigned batch tasks, and the resulting recalls (orders
+//! to a worker to stop a task and return it).
 //!
-//! Recalls are derived from state rather than triggered by events, so a new leader finds cancelled tasks and incomplete gangs by itself.
+//! Recalls are derived from state rather than triggered by events, so a new leader finds cancelled
+//! tasks and incomplete gangs by itself.
 
 use super::Batch;
 use crate::view::{QueueView, SHOWN};
@@ -11,7 +13,8 @@ use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_policies::batch::hierarchy::Amounts;
 use switchyard_trace::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
 
-/// The delay before a recall is repeated. Repeats are needed because a recall may overtake the order that assigns its task.
+/// The delay before a recall is repeated. Repeats are needed because a recall may overtake the
+/// order that assigns its task.
 const RECALL_RETRY_DELAY: Duration = Duration::SECOND;
 const MAX_RECALL_SENDS: u8 = 3;
 
@@ -98,7 +101,8 @@ impl World {
         *self.batch_mut().batch_ledger_mut(control) = BatchLedger::default();
     }
 
-    /// Queues a batch task that has just been recorded or has come back from a worker. Rejects it if it is cancelled.
+    /// Queues a batch task that has just been recorded or has come back from a worker. Rejects it
+    /// if it is cancelled.
     #[inline(never)]
     pub(in crate::world) fn queue_batch_task(
         &mut self,

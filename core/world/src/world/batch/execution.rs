@@ -1,7 +1,8 @@
-//! A job's task on its worker: it fetches its input first, and when it is stopped it falls back to its last checkpoint.
+//! A job's task on its worker: it fetches its input first, and when it is stopped it falls back to
+//! its last checkpoint.
 //!
-//! Blocks, outputs and checkpoints outlive their nodes, and fetches do not compete for the network. The members of a gang
-//! neither wait for each other nor write their checkpoints together.
+//! Blocks, outputs and checkpoints outlive their nodes, and fetches do not compete for the network.
+//! The members of a gang neither wait for each other nor write their checkpoints together.
 
 use super::{Batch, BatchTask};
 use crate::world::World;
@@ -21,7 +22,8 @@ impl Batch {
 }
 
 impl World {
-    /// Returns the time that a batch task needs to fetch its input after starting on `node`, and reports the fetch. `cause` is the task's start event.
+    /// Returns the time that a batch task needs to fetch its input after starting on `node`, and
+    /// reports the fetch. `cause` is the task's start event.
     #[inline(never)]
     pub(in crate::world) fn fetch_input(
         &mut self,
@@ -64,7 +66,8 @@ impl World {
         time
     }
 
-    /// Rolls a stopped or lost task back to its last checkpoint, counts the lost work, and returns the item with which the task resumes.
+    /// Rolls a stopped or lost task back to its last checkpoint, counts the lost work, and returns
+    /// the item with which the task resumes.
     #[inline(never)]
     pub(in crate::world) fn roll_back_task(
         &mut self,
@@ -101,7 +104,8 @@ impl World {
         saved
     }
 
-    /// Returns `item` reset to its last checkpoint, which may have been written by a node that was declared dead but still runs the task.
+    /// Returns `item` reset to its last checkpoint, which may have been written by a node that was
+    /// declared dead but still runs the task.
     #[inline(never)]
     pub(in crate::world) fn resume_from_checkpoint(&mut self, item: Item) -> Item {
         if self.tasks.get(item.task).is_some_and(|task| task.running_count > 0) {

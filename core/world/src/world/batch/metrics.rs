@@ -18,7 +18,8 @@ pub(super) struct BatchCounts {
     pub remote_starts: u64,
     /// The number of task starts on a node that holds the task's input.
     pub local_starts: u64,
-    /// The start of the current wait for the guaranteed share, if any, and the longest such wait recorded so far, indexed by queue.
+    /// The start of the current wait for the guaranteed share, if any, and the longest such wait
+    /// recorded so far, indexed by queue.
     starved: Vec<(Option<Time>, Duration)>,
 }
 
@@ -29,7 +30,8 @@ impl BatchCounts {
 }
 
 impl World {
-    /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit within their guaranteed share.
+    /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit
+    /// within their guaranteed share.
     pub(super) fn note_starved(&mut self, control: ReplicaId) {
         let mut is_starved = vec![false; self.batch().counts.starved.len()];
         if is_starved.is_empty() {
@@ -124,7 +126,8 @@ impl World {
         }
     }
 
-    /// Adds the tasks that run on workers to the counts in `jobs`, and returns the resource usage of the queues.
+    /// Adds the tasks that run on workers to the counts in `jobs`, and returns the resource usage
+    /// of the queues.
     fn count_running(&self, jobs: &mut [BatchJobView]) -> Usage<'_> {
         let batch = self.batch();
         let capacities = self

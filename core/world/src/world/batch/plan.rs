@@ -1,6 +1,8 @@
-//! The precomputed plan of a scenario's jobs: every task's work and input block, and the tree of queues.
+//! The precomputed plan of a scenario's jobs: every task's work and input block, and the tree of
+//! queues.
 //!
-//! All random values are drawn here, including whether a speculative copy would straggle, so that runs compared under different policies have identical jobs.
+//! All random values are drawn here, including whether a speculative copy would straggle, so that
+//! runs compared under different policies have identical jobs.
 
 use crate::world::setup::{Setup, TaskAttributes};
 use switchyard_base::clock::{Duration, LONGEST};
@@ -147,7 +149,8 @@ impl StagePlan {
         })
     }
 
-    /// Returns the nodes that hold the input block of task `index`. The slice is empty for a stage without input.
+    /// Returns the nodes that hold the input block of task `index`. The slice is empty for a stage
+    /// without input.
     pub fn block_holders(&self, index: usize) -> &[NodeId] {
         &self.blocks[index * self.replicas..][..self.replicas]
     }

@@ -1,6 +1,9 @@
 //! Preemption for a queue's guaranteed share: the choice of victims.
 //!
-//! Victims come first from the queue that is last in scheduling order. Within a queue, the tasks that lose the least work go first: speculative copies, then those that have done the least since their last checkpoint. The minimum members of a gang are preempted as a unit. A second pass in reverse order spares every victim that turns out not to be needed.
+//! Victims come first from the queue that is last in scheduling order. Within a queue, the tasks
+//! that lose the least work go first: speculative copies, then those that have done the least since
+//! their last checkpoint. The minimum members of a gang are preempted as a unit. A second pass in
+//! reverse order spares every victim that turns out not to be needed.
 
 use super::batch_ledger::{Assignment, Claim};
 use super::scheduler::{BatchScheduler, TaskRequest};
@@ -10,11 +13,13 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
-/// The processor time that a group of tasks would lose, and those tasks, which must be preempted together.
+/// The processor time that a group of tasks would lose, and those tasks, which must be preempted
+/// together.
 type Victims = (u128, Vec<Assignment>);
 
 impl BatchScheduler<'_> {
-    /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or `None` if preemption cannot free enough.
+    /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or
+    /// `None` if preemption cannot free enough.
     pub fn claim(&mut self, request: TaskRequest) -> Option<Claim> {
         let requesting_queue = self.batch.plan.queue_of[request.job];
         let count = request.count as u64;
@@ -76,7 +81,8 @@ impl BatchScheduler<'_> {
                 .filter(|assignment| assignment.recall.is_none())
                 .copied()
                 .collect();
-            // Skip a job that has only just started a task. Otherwise two queues could preempt each other forever without the clock advancing.
+            // Skip a job that has only just started a task. Otherwise two queues could preempt each
+            // other forever without the clock advancing.
             if running.iter().any(|assignment| assignment.since == self.now) {
                 self.wake_at = self.wake_at.min(self.now + Duration::SECOND);
                 continue;

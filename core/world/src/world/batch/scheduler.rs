@@ -1,8 +1,13 @@
 //! The batch scheduler: picks the next tasks of jobs, and their nodes.
 //!
-//! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A job requests one task, or its gang's minimum number of tasks at once. A task goes to a node that holds its input block, and its job skips other nodes for up to `locality_wait` (delay scheduling: Zaharia et al. 2010). Speculative copies get the capacity that no job can use.
+//! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A
+//! job requests one task, or its gang's minimum number of tasks at once. A task goes to a node that
+//! holds its input block, and its job skips other nodes for up to `locality_wait` (delay
+//! scheduling: Zaharia et al. 2010). Speculative copies get the capacity that no job can use.
 //!
-//! On a network without latency, a message is handled during the call that sends it. So [`BatchScheduler`] decides only one step from the current state, and the world executes that step before the next is decided.
+//! On a network without latency, a message is handled during the call that sends it. So
+//! [`BatchScheduler`] decides only one step from the current state, and the world executes that
+//! step before the next is decided.
 
 use super::batch_ledger::{BatchLedger, Claim};
 use super::plan::StagePlan;
@@ -19,7 +24,8 @@ use switchyard_policies::batch::room::{FreeCapacity, Reservation};
 use switchyard_scenario::GangAdmission;
 use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
 
-/// The number of a job's first waiting tasks that are searched for one whose input block is on a node with free capacity.
+/// The number of a job's first waiting tasks that are searched for one whose input block is on a
+/// node with free capacity.
 const LOCALITY_WINDOW: usize = 4_096;
 
 /// A short-lived view of the leader's state, from which one scheduling step is decided.
@@ -61,7 +67,8 @@ pub(super) enum Step {
 }
 
 impl Batch {
-    /// Returns the expected end time of a task that starts at `now` on a node whose `speed` is given in thousandths.
+    /// Returns the expected end time of a task that starts at `now` on a node whose `speed` is
+    /// given in thousandths.
     pub(super) fn expected_end(&self, batch_task: BatchTask, speed: u32, now: Time) -> Time {
         let remaining = self.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index]
             .expected_work
@@ -150,7 +157,9 @@ impl<'a> BatchScheduler<'a> {
         })
     }
 
-    /// Returns the jobs' requests that their queues' limits admit, in scheduling order. A job that waits for its queue to fall below its `max` blocks the later jobs of that queue, except with `GangAdmission::Skip`.
+    /// Returns the jobs' requests that their queues' limits admit, in scheduling order. A job that
+    /// waits for its queue to fall below its `max` blocks the later jobs of that queue, except with
+    /// `GangAdmission::Skip`.
     pub fn requests(&self) -> Vec<TaskRequest> {
         let plan = &self.batch.plan;
         let mut requests = Vec::new();
@@ -190,7 +199,8 @@ impl<'a> BatchScheduler<'a> {
         let mut blocked = Vec::new();
         let mut reservation = None;
         let mut claimed = Vec::new();
-        // Cache the last count, because many jobs have the same demand and each count visits all nodes.
+        // Cache the last count, because many jobs have the same demand and each count visits all
+        // nodes.
         let mut cached_count: Option<(Resources, u64)> = None;
         for request in requests {
             if spec.gangs == GangAdmission::OneByOne && request.count > 1 {
@@ -211,7 +221,8 @@ impl<'a> BatchScheduler<'a> {
                 }
             }
             let queue = self.batch.plan.queue_of[request.job];
-            // Computing a claim visits all running tasks, so try it only once per queue and request size.
+            // Computing a claim visits all running tasks, so try it only once per queue and request
+            // size.
             if may_claim && !claimed.contains(&(queue, request.total())) {
                 claimed.push((queue, request.total()));
                 if let Some(claim) = self.claim(request) {
@@ -228,12 +239,14 @@ impl<'a> BatchScheduler<'a> {
         self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
     }
 
-    /// Returns whether `request` would fit if no batch task were running. A request that would not fit blocks no others.
+    /// Returns whether `request` would fit if no batch task were running. A request that would not
+    /// fit blocks no others.
     fn could_fit(&self, request: TaskRequest) -> bool {
         self.reserve(&[request]).is_some()
     }
 
-    /// Returns a reservation for the first request in `blocked` that will fit once enough running tasks have ended.
+    /// Returns a reservation for the first request in `blocked` that will fit once enough running
+    /// tasks have ended.
     pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
         blocked.iter().find_map(|request| {
             let assignments = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
@@ -324,7 +337,8 @@ impl<'a> BatchScheduler<'a> {
         Some(placements)
     }
 
-    /// Returns the next step of a gang that acquires capacity one member at a time: hold one more slot, or start on the held ones.
+    /// Returns the next step of a gang that acquires capacity one member at a time: hold one more
+    /// slot, or start on the held ones.
     fn hold(&self, request: TaskRequest) -> Option<Step> {
         let job_ledger = &self.ledger.jobs[request.job];
         if job_ledger.held_nodes.len() < request.count {
@@ -424,7 +438,8 @@ impl World {
         self.stop_incomplete_gangs(control, sink);
         self.drop_stale_holds(control);
         let mut next_wake = self.send_recalls(control, sink);
-        // Wait while the central queue is preempting tasks, because the freed capacity is meant for that queue.
+        // Wait while the central queue is preempting tasks, because the freed capacity is meant for
+        // that queue.
         while self.control_nodes[control.index()].dispatcher.recalled.is_empty() {
             let mut scheduler = self.batch_scheduler(control);
             let step = scheduler.next();
@@ -468,7 +483,8 @@ impl World {
         self.batch_mut().wake_timer = self.set_timer_at(next_wake, Timer::Reschedule);
     }
 
-    /// Drops held capacity if its node is gone, a task of the central queue has taken it, or its job no longer needs it.
+    /// Drops held capacity if its node is gone, a task of the central queue has taken it, or its
+    /// job no longer needs it.
     fn drop_stale_holds(&mut self, control: ReplicaId) {
         if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
             return;

@@ -1,4 +1,5 @@
-//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the ledger has recorded each of them, or its speculative copy, as completed.
+//! The lifecycle of a batch job. A stage submits all its tasks, and the next stage begins when the
+//! ledger has recorded each of them, or its speculative copy, as completed.
 
 use super::BatchTask;
 use crate::ledger::Command;
@@ -13,12 +14,15 @@ use switchyard_trace::trace::{AnySink, JobEvent, Site};
 pub(super) struct JobProgress {
     /// The stage that runs or begins next; the last one for a job that has ended.
     pub stage: usize,
-    /// One slot per task of the current stage. Empty before the stage begins and after the job has ended.
+    /// One slot per task of the current stage. Empty before the stage begins and after the job has
+    /// ended.
     pub slots: Vec<Slot>,
     pub done: usize,
-    /// The progress rate of each completed task of the stage: the reciprocal of its duration in seconds.
+    /// The progress rate of each completed task of the stage: the reciprocal of its duration in
+    /// seconds.
     pub rates: Vec<f64>,
-    /// The amount of the stage's output on each node, in units of one average task's output, indexed by node.
+    /// The amount of the stage's output on each node, in units of one average task's output,
+    /// indexed by node.
     outputs: Vec<f64>,
     /// The `outputs` of the previous stage.
     pub previous_outputs: Vec<f64>,
@@ -31,7 +35,8 @@ pub(super) struct JobProgress {
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Slot {
-    /// The original task and its speculative copy, indexed by `is_copy`, until they have ended or are cancelled.
+    /// The original task and its speculative copy, indexed by `is_copy`, until they have ended or
+    /// are cancelled.
     live: [Option<TaskId>; 2],
     pub is_copied: bool,
 }
@@ -83,7 +88,8 @@ impl World {
         self.submit(class, work, attributes, None, cause, sink);
     }
 
-    /// Updates job progress for a command that `control` was the first to apply. `cause` is the event that reported the command.
+    /// Updates job progress for a command that `control` was the first to apply. `cause` is the
+    /// event that reported the command.
     #[inline(never)]
     pub(in crate::world) fn update_job_progress(
         &mut self,
@@ -168,7 +174,8 @@ impl World {
             started: progress.started,
             ..JobProgress::default()
         };
-        // Use a timer so that the next stage does not submit tasks while a command is still being applied.
+        // Use a timer so that the next stage does not submit tasks while a command is still being
+        // applied.
         self.set_timer_at(self.now, Timer::BeginStage(job as u16));
     }
 
@@ -205,7 +212,8 @@ impl World {
         }
     }
 
-    /// Returns the name of a batch task: its class and number, prefixed with the job's name if jobs may share classes, and followed by `'` for a speculative copy.
+    /// Returns the name of a batch task: its class and number, prefixed with the job's name if jobs
+    /// may share classes, and followed by `'` for a speculative copy.
     #[inline(never)]
     pub(in crate::world) fn batch_task_name(&self, task: TaskId) -> Option<String> {
         let batch = self.batch();

@@ -1,6 +1,10 @@
-//! Task dependencies: a task is recorded when it arrives, and goes to the dispatcher once all tasks that it names in `after` are completed. The leader determines this from its own ledger, so a new leader holds back the same tasks as its predecessor. When a task is rejected, its dependents can never run, so they are rejected too.
+//! Task dependencies: a task is recorded when it arrives, and goes to the dispatcher once all tasks
+//! that it names in `after` are completed. The leader determines this from its own ledger, so a new
+//! leader holds back the same tasks as its predecessor. When a task is rejected, its dependents can
+//! never run, so they are rejected too.
 //!
-//! A task first fetches the output of each dependency that ran on another node. The fetches run in parallel, each at the network's full bandwidth.
+//! A task first fetches the output of each dependency that ran on another node. The fetches run in
+//! parallel, each at the network's full bandwidth.
 
 use crate::ledger::Ledger;
 use crate::view::{TaskStatus, VertexProgress, VertexView};
@@ -24,7 +28,8 @@ impl World {
         Some(self.setup.vertex(self.tasks.get(task)?.listed_position?))
     }
 
-    /// Stores the ID of a newly arrived task in its vertex. `listed` is the index of its source and its index among that source's listed tasks.
+    /// Stores the ID of a newly arrived task in its vertex. `listed` is the index of its source and
+    /// its index among that source's listed tasks.
     #[inline]
     pub(in crate::world) fn register_vertex(&mut self, task: TaskId, listed: Option<(u16, u32)>) {
         if let Some(listed) = listed.filter(|_| !self.dependencies.is_empty()) {
@@ -33,7 +38,8 @@ impl World {
         }
     }
 
-    /// Records that a task was completed on `done_on`, or rejected if that is `None`. Called once per task, even across leader changes.
+    /// Records that a task was completed on `done_on`, or rejected if that is `None`. Called once
+    /// per task, even across leader changes.
     #[inline]
     pub(in crate::world) fn note_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
         if !self.dependencies.is_empty()
@@ -44,7 +50,8 @@ impl World {
         }
     }
 
-    /// Returns the number of uncompleted dependencies of `task`, according to the ledger of `control`.
+    /// Returns the number of uncompleted dependencies of `task`, according to the ledger of
+    /// `control`.
     pub(in crate::world) fn unmet_dependencies(&self, control: ReplicaId, task: TaskId) -> u32 {
         self.unmet_dependencies_in(&self.control_nodes[control.index()].ledger, task)
     }
@@ -74,7 +81,8 @@ impl World {
         has_rejected_dependency
     }
 
-    /// Checks the dependencies of a newly recorded task, and returns whether it is held back or rejected.
+    /// Checks the dependencies of a newly recorded task, and returns whether it is held back or
+    /// rejected.
     pub(in crate::world) fn hold_for_dependencies(
         &mut self,
         control: ReplicaId,
@@ -143,7 +151,8 @@ impl World {
         arrived.filter(is_held_back).collect()
     }
 
-    /// Returns the time that `node` needs to fetch the outputs of those dependencies of `task` that ran elsewhere.
+    /// Returns the time that `node` needs to fetch the outputs of those dependencies of `task` that
+    /// ran elsewhere.
     pub(in crate::world) fn time_to_fetch(&self, task: TaskId, node: NodeId) -> Duration {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
             return Duration::ZERO;

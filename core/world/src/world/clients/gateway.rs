@@ -1,10 +1,20 @@
 //! The gateway as the client of a replicated control plane.
 //!
-//! The gateway sends each request to the control node that it believes to be the leader, and follows a follower's redirect. After a timeout it tries the next node, skipping those known to be unresponsive: a leader that is slow to commit one request still answers others, whereas further requests would be lost at a node that is down. It retries until the request is acknowledged as recorded.
+//! The gateway sends each request to the control node that it believes to be the leader, and
+//! follows a follower's redirect. After a timeout it tries the next node, skipping those known to
+//! be unresponsive: a leader that is slow to commit one request still answers others, whereas
+//! further requests would be lost at a node that is down. It retries until the request is
+//! acknowledged as recorded.
 //!
-//! The gateway has one session with the ledger per task class, open from the start. Each request has a serial number in its session that stays the same across retries, so a duplicate is recorded only once (Ongaro's Raft dissertation, section 6.3). A ledger with too many sessions closes one, and the gateway then opens another and resends. Renewals take turns, because otherwise each new session could evict the previous one before its first command.
+//! The gateway has one session with the ledger per task class, open from the start. Each request
+//! has a serial number in its session that stays the same across retries, so a duplicate is
+//! recorded only once (Ongaro's Raft dissertation, section 6.3). A ledger with too many sessions
+//! closes one, and the gateway then opens another and resends. Renewals take turns, because
+//! otherwise each new session could evict the previous one before its first command.
 //!
-//! Tasks pass through a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait unsent in an ordered backlog. So a session never needs more replies than the ledger keeps, and the cost per second of an outage does not grow.
+//! Tasks pass through a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait unsent
+//! in an ordered backlog. So a session never needs more replies than the ledger keeps, and the cost
+//! per second of an outage does not grow.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::host::ReplicatedPlane;
@@ -22,7 +32,8 @@ use switchyard_trace::trace::{AnySink, Site};
 /// The time that the gateway waits for an answer before it retries.
 const TIMEOUT: Duration = Duration::from_millis(400);
 
-/// The maximum number of pending commands, and the maximum range of serial numbers from a session's oldest pending command to its newest.
+/// The maximum number of pending commands, and the maximum range of serial numbers from a session's
+/// oldest pending command to its newest.
 pub(in crate::world) const WINDOW: usize = REPLIES;
 
 /// The maximum number of redirects that a request follows before it waits for its timeout.
@@ -42,7 +53,8 @@ pub(in crate::world) struct Gateway {
     pub requests: AscendingMap<RequestKey, PendingRequest>,
     /// Submissions that wait for room in the window, oldest first.
     backlog: VecDeque<(Command, ClassId, Option<Seq>)>,
-    /// The time at which a command was last recorded, or at which a request was opened while none was pending.
+    /// The time at which a command was last recorded, or at which a request was opened while none
+    /// was pending.
     answered_at: Time,
     /// The sessions, indexed by task class.
     sessions: Vec<ClientSession>,
@@ -65,7 +77,8 @@ struct ClientSession {
     unanswered: AscendingMap<u32, ()>,
     /// Whether the ledger has yet to open the session. Its commands wait until then.
     opening: bool,
-    /// Whether this renewed session has sent its registration and none of its commands has been recorded yet.
+    /// Whether this renewed session has sent its registration and none of its commands has been
+    /// recorded yet.
     has_turn: bool,
 }
 
@@ -146,7 +159,8 @@ impl Gateway {
         }
     }
 
-    /// Returns the time since which nothing has been recorded, if `task` is pending or there is a backlog.
+    /// Returns the time since which nothing has been recorded, if `task` is pending or there is a
+    /// backlog.
     pub fn waits_since(&self, task: TaskId) -> Option<Time> {
         (!self.backlog.is_empty() || self.requests.get((SUBMIT, task.0)).is_some())
             .then_some(self.answered_at)
@@ -168,12 +182,14 @@ impl Gateway {
     /// Records that the control node `from` has committed a pending command.
     fn on_recorded(&mut self, from: ReplicaId, command: &Command, now: Time) {
         if self.search.distrusts_redirects() {
-            // The gateway has moved on if the commit took longer than its timeout, and no redirect would bring it back.
+            // The gateway has moved on if the commit took longer than its timeout, and no redirect
+            // would bring it back.
             self.leader = from;
         } else {
             self.search = LeaderSearch::default();
         }
-        // Registering a session is not progress for any task, so `answered_at` stays. The session's commands must reach the leader within its turn.
+        // Registering a session is not progress for any task, so `answered_at` stays. The session's
+        // commands must reach the leader within its turn.
         if matches!(command, Command::Register { .. }) {
             self.leader = from;
         } else {
@@ -225,7 +241,8 @@ impl Gateway {
         pending.into_iter().map(|(_, key)| key).collect()
     }
 
-    /// Replaces a session that the ledger has closed, moves its pending requests to the new session, and returns the new ID.
+    /// Replaces a session that the ledger has closed, moves its pending requests to the new
+    /// session, and returns the new ID.
     fn renew(&mut self, closed: SessionId) -> Option<SessionId> {
         let keys = self.requests_in(closed);
         let id = self.last_session + 1;
@@ -241,7 +258,8 @@ impl Gateway {
         Some(SessionId(id))
     }
 
-    /// Returns the next session to register, if the ledger has room for it beside the renewed sessions that are still unused.
+    /// Returns the next session to register, if the ledger has room for it beside the renewed
+    /// sessions that are still unused.
     fn next_renewal(&mut self) -> Option<SessionId> {
         let unused = self
             .sessions
@@ -254,7 +272,8 @@ impl Gateway {
 }
 
 impl World {
-    /// Asks the control plane to record `command`. A submission that does not fit in the window goes to the backlog.
+    /// Asks the control plane to record `command`. A submission that does not fit in the window
+    /// goes to the backlog.
     #[inline(never)]
     pub(in crate::world) fn send_request(
         &mut self,
@@ -346,7 +365,8 @@ impl World {
         );
     }
 
-    /// Resends a request that timed out. It goes to the next control node, unless the believed leader has changed in the meantime.
+    /// Resends a request that timed out. It goes to the next control node, unless the believed
+    /// leader has changed in the meantime.
     #[inline(never)]
     pub(in crate::world) fn on_gateway_timeout(&mut self, key: RequestKey, sink: &mut AnySink<'_>) {
         let node_count = self.control_nodes.len() as u8;

@@ -1,6 +1,7 @@
 //! Task keys, and the node that last served each.
 //!
-//! A hashing load balancer sends all tasks with the same key to one node, which may then have the key's data cached. Such balancers are measured by how often a key moves to a different node.
+//! A hashing load balancer sends all tasks with the same key to one node, which may then have the
+//! key's data cached. Such balancers are measured by how often a key moves to a different node.
 
 use crate::world::World;
 use std::collections::BTreeMap;
@@ -78,7 +79,8 @@ impl KeyTable {
         }
     }
 
-    /// Records that a task with `key` is assigned to `node`. Returns whether the previous task with that key went to another node.
+    /// Records that a task with `key` is assigned to `node`. Returns whether the previous task with
+    /// that key went to another node.
     fn record_placement(&mut self, tier: usize, key: TaskKey, node: NodeId) -> bool {
         self.last.resize_with(self.last.len().max(tier + 1), Default::default);
         let LastNodes { numbered, named } = &mut self.last[tier];
@@ -95,7 +97,8 @@ impl KeyTable {
 }
 
 impl World {
-    /// Counts a moved key if task `id` is assigned to a different node than the previous task with its key. A class with its own service or nodes is tracked as a separate tier.
+    /// Counts a moved key if task `id` is assigned to a different node than the previous task with
+    /// its key. A class with its own service or nodes is tracked as a separate tier.
     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
         let tier = if self.is_request(id) || !self.source_workers(id).is_empty() {

@@ -1,4 +1,5 @@
-//! The probe: a client that writes at a steady pace and never retries, so that its answers measure the control plane.
+//! The probe: a client that writes at a steady pace and never retries, so that its answers measure
+//! the control plane.
 
 use crate::ledger::Command;
 use crate::stats::{ClassStats, Mean};
@@ -13,7 +14,8 @@ use switchyard_consensus::{Index, Protocol as _, Role, Stamp, Status, Term};
 use switchyard_scenario::Compare;
 use switchyard_trace::trace::{AnySink, Site};
 
-/// The number of most recently acknowledged writes that are checked against the log of a new leader.
+/// The number of most recently acknowledged writes that are checked against the log of a new
+/// leader.
 const AUDITED_WRITES: usize = 1_024;
 
 /// The work that the control plane has done.
@@ -34,11 +36,13 @@ pub(in crate::world) struct Probe {
     answered: u64,
     /// The send time of the write that follows the last answered one.
     next_expected_send: Time,
-    /// The mean commit latency of writes that were answered in time, excluding the client's own network delay.
+    /// The mean commit latency of writes that were answered in time, excluding the client's own
+    /// network delay.
     timely: Mean,
     /// The mean commit latency of writes that ended an outage, measured like `timely`.
     late: Mean,
-    /// The latencies of answered writes that were sent after the warm-up, including the client's network delay.
+    /// The latencies of answered writes that were sent after the warm-up, including the client's
+    /// network delay.
     pub latencies: ClassStats,
     warm_up_end: Time,
     outages: Outages,
@@ -58,7 +62,8 @@ struct Outages {
 }
 
 impl Outages {
-    /// Returns these outages with one added between `from` and `to`. Overlapping outages are merged.
+    /// Returns these outages with one added between `from` and `to`. Overlapping outages are
+    /// merged.
     fn with(self, from: Time, to: Time) -> Self {
         let begin = if from <= self.last_end { self.last_start } else { from };
         let total = self.total + to.since(from.max(self.last_end));
@@ -71,7 +76,8 @@ impl Probe {
         Self { interval: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
     }
 
-    /// Records the answer to the write sent at `sent`. `one_way_latency` is the network delay between the client and the answering node.
+    /// Records the answer to the write sent at `sent`. `one_way_latency` is the network delay
+    /// between the client and the answering node.
     #[inline(never)]
     pub fn on_answer(&mut self, sent: Time, one_way_latency: Duration, now: Time) {
         let commit_latency = now.since(sent + one_way_latency + one_way_latency);
@@ -179,7 +185,8 @@ impl World {
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }
 
-    /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut off.
+    /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
+    /// off.
     pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
         let fault = self.now;
         let site = Site::Control(leader);

@@ -1,6 +1,8 @@
 //! Task sources: the arrivals of a workload.
 //!
-//! Each source of the workload is a separate client with its own random streams. A client sends each task to the gateway on arrival, without waiting for an answer (open loop). Clients that wait for answers are in `resilience`.
+//! Each source of the workload is a separate client with its own random streams. A client sends
+//! each task to the gateway on arrival, without waiting for an answer (open loop). Clients that
+//! wait for answers are in `resilience`.
 
 use crate::ledger::RETAINED;
 use crate::world::clients::keys::TaskKey;
@@ -23,16 +25,20 @@ pub(in crate::world) struct Task {
     pub arrival: Time,
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// The index of the task's source and its index among that source's listed tasks, used to look up its name. `None` for a generated task.
+    /// The index of the task's source and its index among that source's listed tasks, used to look
+    /// up its name. `None` for a generated task.
     pub listed_position: Option<(u16, u32)>,
     /// The attempt that was recorded last.
     pub attempt: u32,
-    /// The term and attempt number of the last proposal of the task's submission (attempt 0) or of a report about it.
+    /// The term and attempt number of the last proposal of the task's submission (attempt 0) or of
+    /// a report about it.
     pub last_proposal: Option<(u32, u32)>,
     pub first_run: Option<Time>,
-    /// The number of workers that are running the task. It exceeds 1 while a node that was declared dead keeps running it.
+    /// The number of workers that are running the task. It exceeds 1 while a node that was declared
+    /// dead keeps running it.
     pub running_count: u16,
-    /// Whether the task is blocked on I/O. Invariant: `false` while the task runs and after it has ended.
+    /// Whether the task is blocked on I/O. Invariant: `false` while the task runs and after it has
+    /// ended.
     pub in_io: bool,
     /// The end time of the current I/O, while `in_io` is set.
     pub io_ends: Time,
@@ -43,17 +49,20 @@ pub(in crate::world) struct Task {
     /// The container to which the task was last assigned, if it is a request to a service.
     pub container: Option<ContainerId>,
     pub ended_at: Option<Time>,
-    /// The work predicted when the task was first dispatched. `None` means that the prediction equals the actual work.
+    /// The work predicted when the task was first dispatched. `None` means that the prediction
+    /// equals the actual work.
     pub predicted_work: Option<Duration>,
     /// Whether the predictor has been called for this task.
     pub is_predicted: bool,
     /// The work that the task adds to the backlog of its assigned node.
     pub backlog_work: Duration,
-    /// The time at which the dispatcher assigned the task to its node, or found it already there. Before that, the time at which the task was recorded.
+    /// The time at which the dispatcher assigned the task to its node, or found it already there.
+    /// Before that, the time at which the task was recorded.
     pub dispatched_at: Time,
     /// The per-task state of the central queue's discipline.
     pub queue_mark: i64,
-    /// The unused part of the task's time slice when it was last stopped, for the central queue's discipline.
+    /// The unused part of the task's time slice when it was last stopped, for the central queue's
+    /// discipline.
     pub unspent_slice: Duration,
     /// The end time of the task's last I/O, used with late binding.
     pub io_until: Time,
@@ -97,7 +106,8 @@ pub(in crate::world) struct Tasks {
     /// The retained tasks. Invariant: `retained[i]` has the ID `forgotten + i`.
     retained: VecDeque<Task>,
     forgotten: u32,
-    /// The number of tasks at the front of `retained` that are known to have ended. Each is checked soon after it ends, because it has left the CPU cache by the time that it is dropped.
+    /// The number of tasks at the front of `retained` that are known to have ended. Each is checked
+    /// soon after it ends, because it has left the CPU cache by the time that it is dropped.
     ended_prefix_len: usize,
 }
 
@@ -112,7 +122,8 @@ impl Tasks {
         self.retained.get_mut(task.0.wrapping_sub(self.forgotten) as usize)
     }
 
-    /// Clears the per-task state of the queue discipline, which is meaningless after a change of discipline.
+    /// Clears the per-task state of the queue discipline, which is meaningless after a change of
+    /// discipline.
     pub fn forget_marks(&mut self) {
         for task in &mut self.retained {
             task.queue_mark = 0;
@@ -259,7 +270,8 @@ impl World {
         }
     }
 
-    /// Handles an arrival at `source`: submits a task, or starts a request if clients wait for answers.
+    /// Handles an arrival at `source`: submits a task, or starts a request if clients wait for
+    /// answers.
     #[inline]
     pub(in crate::world) fn arrive(
         &mut self,

@@ -1,6 +1,7 @@
 //! The parts of a task's turnaround time. At any time, a task is running, doing I/O or waiting.
 //!
-//! The task's own totals and the counts in [`Flow`] are updated together here, so that Little's law holds between them.
+//! The task's own totals and the counts in [`Flow`] are updated together here, so that Little's law
+//! holds between them.
 
 use crate::stats::Flow;
 use crate::world::clients::source::Task;
@@ -45,7 +46,8 @@ impl Task {
         }
     }
 
-    /// Marks the task as ended (completed or rejected), even if a node that was declared dead is still running it.
+    /// Marks the task as ended (completed or rejected), even if a node that was declared dead is
+    /// still running it.
     #[inline]
     pub fn end(&mut self, flow: &mut Flow, now: Time) {
         self.end_io(flow, now);

@@ -1,4 +1,6 @@
-//! Effects of committed container commands. The world updates its metrics and emits an event once per command, and the serving leader acts on it by sending orders to workers and running its orchestrator.
+//! Effects of committed container commands. The world updates its metrics and emits an event once
+//! per command, and the serving leader acts on it by sending orders to workers and running its
+//! orchestrator.
 
 use crate::ledger::{
     Command, ContainerCommand, ContainerRecord, ContainerReport, Outcome, ReportOrder,
@@ -13,7 +15,8 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_trace::trace::{AnySink, Displaced, EventKind, Site, StopReason};
 
 impl World {
-    /// Updates the metrics and emits the event for a container command that is applied for the first time. Returns the event to use as the cause of later ones.
+    /// Updates the metrics and emits the event for a container command that is applied for the
+    /// first time. Returns the event to use as the cause of later ones.
     #[inline(never)]
     pub(in crate::world) fn note_container_command(
         &mut self,
@@ -140,7 +143,8 @@ impl World {
         }
     }
 
-    /// Returns whether the desired number of a service's containers are ready or, for a job, completed.
+    /// Returns whether the desired number of a service's containers are ready or, for a job,
+    /// completed.
     pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
         let containers = self.ledger().containers();
         let is_job = self.setup.services[service.index()].is_job();
@@ -203,7 +207,9 @@ impl World {
         }
     }
 
-    /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in flight. A restarted worker may have been sent the container again before its restart was recorded. In every other case a stop order would have no effect, so none is sent.
+    /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in
+    /// flight. A restarted worker may have been sent the container again before its restart was
+    /// recorded. In every other case a stop order would have no effect, so none is sent.
     fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
         let worker = &self.workers[node.index()];
         let mut incoming =
@@ -279,7 +285,9 @@ impl World {
         }
     }
 
-    /// Takes every container away from `node`, except those whose service keeps them bound to it. Those are evicted later if the node is lost, and started on it again if the node has restarted.
+    /// Takes every container away from `node`, except those whose service keeps them bound to it.
+    /// Those are evicted later if the node is lost, and started on it again if the node has
+    /// restarted.
     pub(in crate::world) fn displace_all(
         &mut self,
         control: ReplicaId,

@@ -1,6 +1,8 @@
-//! Delayed eviction: containers stay bound to a node declared dead for as long as their service tolerates.
+//! Delayed eviction: containers stay bound to a node declared dead for as long as their service
+//! tolerates.
 //!
-//! Every leader knows when a node was declared dead, as with the timestamp on the taint of an unreachable node in Kubernetes. So a new leader does not restart the delay.
+//! Every leader knows when a node was declared dead, as with the timestamp on the taint of an
+//! unreachable node in Kubernetes. So a new leader does not restart the delay.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::propose::ProposalContext;
@@ -11,7 +13,8 @@ use switchyard_base::pending::Rank;
 use switchyard_scenario::{EvictionDelay, ServiceKind, ServiceSpec};
 use switchyard_trace::trace::{AnySink, Displaced};
 
-/// Returns how long the containers of a service stay bound to a dead node. Those of a daemon belong to their node and are never evicted.
+/// Returns how long the containers of a service stay bound to a dead node. Those of a daemon belong
+/// to their node and are never evicted.
 pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
     if spec.kind == ServiceKind::Daemon { EvictionDelay::Never } else { spec.eviction_delay }
 }
@@ -37,7 +40,8 @@ impl World {
         }
     }
 
-    /// Returns the time at which containers of `service` are evicted from a node that was declared dead at `since`, or `None` for never.
+    /// Returns the time at which containers of `service` are evicted from a node that was declared
+    /// dead at `since`, or `None` for never.
     fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
         match delay(&self.setup.services[service.index()].spec) {
             EvictionDelay::After(delay) => Some(since + delay),

@@ -1,8 +1,13 @@
 //! The orchestrator: reconciles the actual containers with the desired ones.
 //!
-//! The orchestrator runs on the leader with the dispatcher, and decides from the ledger alone. Whenever a change to containers or nodes is recorded, it compares the actual state with the desired state and proposes the changes of the first kind that is needed (`plan`). It decides nothing more until all of them are recorded. So a new leader continues where its predecessor stopped, and nothing is decided twice.
+//! The orchestrator runs on the leader with the dispatcher, and decides from the ledger alone.
+//! Whenever a change to containers or nodes is recorded, it compares the actual state with the
+//! desired state and proposes the changes of the first kind that is needed (`plan`). It decides
+//! nothing more until all of them are recorded. So a new leader continues where its predecessor
+//! stopped, and nothing is decided twice.
 //!
-//! The orchestrator's own state can be rebuilt: the resources that placed containers reserve, and the reasons why placements and drains are blocked.
+//! The orchestrator's own state can be rebuilt: the resources that placed containers reserve, and
+//! the reasons why placements and drains are blocked.
 
 mod census;
 mod plan;
@@ -25,7 +30,8 @@ use switchyard_trace::trace::{
     AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict,
 };
 
-/// The maximum number of reconciliation rounds in one call. It exceeds what the startup waves, versions and nodes of any scenario need.
+/// The maximum number of reconciliation rounds in one call. It exceeds what the startup waves,
+/// versions and nodes of any scenario need.
 const MAX_ROUNDS: u32 = 100_000;
 
 #[derive(Clone, Debug, Default)]
@@ -38,7 +44,8 @@ pub(in crate::world) struct Orchestrator {
     cause: Option<Seq>,
     /// The node and the reserved resources of each placed container.
     reservations: BTreeMap<ContainerId, (NodeId, Resources)>,
-    /// Containers that no node can be chosen for, with how many nodes were ruled out for each reason.
+    /// Containers that no node can be chosen for, with how many nodes were ruled out for each
+    /// reason.
     pub unplaced: BTreeMap<ContainerId, Vec<(Verdict, u32)>>,
     /// Containers that keep nodes from being drained.
     pub drain_blockers: Vec<ProtectedView>,
@@ -122,7 +129,8 @@ impl World {
         let Some(demand) = self.demand_of(control, container) else { return };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
-        // If a corrupted entry made the ledger miss the end of a container, the ledger may have more containers on a node than fit.
+        // If a corrupted entry made the ledger miss the end of a container, the ledger may have
+        // more containers on a node than fit.
         if !state.free.fits(&demand)
             && !dispatcher.orchestrator.reservations.contains_key(&container)
         {
@@ -166,7 +174,8 @@ impl World {
         self.request_orchestration(control, None);
     }
 
-    /// Emits events for drains and placements that are newly blocked, or blocked for different reasons than before.
+    /// Emits events for drains and placements that are newly blocked, or blocked for different
+    /// reasons than before.
     fn emit_obstacles(
         &mut self,
         control: ReplicaId,

@@ -1,6 +1,7 @@
 //! The services of a scenario, converted to the simulation's units, and their metrics.
 //!
-//! An update of a service appends a version to a list in this module, and the ledger refers to it by index.
+//! An update of a service appends a version to a list in this module, and the ledger refers to it
+//! by index.
 
 use crate::ledger::{Command, ContainerCommand, ServiceRecord};
 use crate::view::ContainerStatus;
@@ -105,7 +106,8 @@ pub(in crate::world) struct FailureModel {
     pub times: u32,
 }
 
-/// Data about a container beyond its ledger record. It outlives the container so that its name can still be looked up.
+/// Data about a container beyond its ledger record. It outlives the container so that its name can
+/// still be looked up.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct ContainerInfo {
     pub service: ServiceId,
@@ -127,7 +129,8 @@ pub(in crate::world) struct ServiceMetrics {
 pub(in crate::world) struct Services {
     /// The name and the size in bytes of every image.
     pub images: Vec<(Arc<str>, i64)>,
-    /// The versions, indexed by service and then by version number. Version 0 is the scenario's initial one.
+    /// The versions, indexed by service and then by version number. Version 0 is the scenario's
+    /// initial one.
     pub versions: Vec<Vec<Version>>,
     /// The data about each container, indexed by container ID.
     pub container_info: Vec<ContainerInfo>,
@@ -137,7 +140,8 @@ pub(in crate::world) struct Services {
     pub evicted: u64,
     /// The time at which each dead node was declared dead.
     pub declared_dead_at: BTreeMap<NodeId, Time>,
-    /// The nodes that are eligible for each daemon by name, labels and taints, among the first `matched_count` workers.
+    /// The nodes that are eligible for each daemon by name, labels and taints, among the first
+    /// `matched_count` workers.
     pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
     /// The sequence number of the latest request from an operator or an autoscaler.
@@ -163,7 +167,8 @@ impl Services {
         self.versions.is_empty()
     }
 
-    /// Returns whether autoscalers may still use request sequence numbers. The last ones are reserved for scripts and operators.
+    /// Returns whether autoscalers may still use request sequence numbers. The last ones are
+    /// reserved for scripts and operators.
     pub fn has_orders_left(&self) -> bool {
         usize::from(self.orders) + 2 * STEPS < usize::from(u16::MAX)
     }
@@ -232,7 +237,8 @@ impl World {
             .ok_or_else(|| format!("there is no service {name:?}"))
     }
 
-    /// Checks whether a container-related `input` would be accepted. Returns `None` for any other input.
+    /// Checks whether a container-related `input` would be accepted. Returns `None` for any other
+    /// input.
     pub(in crate::world) fn check_service_input(
         &self,
         input: &Input,
@@ -312,7 +318,8 @@ impl World {
         self.services.matched_count = self.workers.len();
     }
 
-    /// Adds the services to the ledger of a new world, along with the containers that exist from the start.
+    /// Adds the services to the ledger of a new world, along with the containers that exist from
+    /// the start.
     pub(in crate::world) fn init_services(&mut self) {
         if self.services.is_empty() {
             return;
@@ -335,7 +342,8 @@ impl World {
         self.request_orchestration(ReplicaId(0), None);
     }
 
-    /// Puts the initial containers on the nodes that the scenario specifies. A container that does not fit becomes pending.
+    /// Puts the initial containers on the nodes that the scenario specifies. A container that does
+    /// not fit becomes pending.
     fn adopt_all(&mut self) {
         let setup = Arc::clone(&self.setup);
         let names: BTreeMap<Arc<str>, NodeId> = (0..)
@@ -373,7 +381,8 @@ impl World {
         }
     }
 
-    /// Returns whether one more container of a service fits on `node` with those that it already hosts.
+    /// Returns whether one more container of a service fits on `node` with those that it already
+    /// hosts.
     fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup) -> bool {
         let Worker { attributes, agent, host_server, .. } = &self.workers[node.index()];
         let used = |name: &String| -> u64 {

@@ -1,7 +1,9 @@
-//! Log replication and application: commands enter the log of a leader in batches, and every replica applies what is
-//! committed to its ledger.
+//! Log replication and application: commands enter the log of a leader in batches, and every
+//! replica applies what is committed to its ledger.
 //!
-//! The reason for proposing a command is not part of the log. It is stored separately by index and term, so that the event for the applied command has its reason and cause, whichever node is the leader by then.
+//! The reason for proposing a command is not part of the log. It is stored separately by index and
+//! term, so that the event for the applied command has its reason and cause, whichever node is the
+//! leader by then.
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::world::control::node::{Draft, ProposalReason, Replica};
@@ -17,11 +19,13 @@ use switchyard_consensus::{
 };
 use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site};
 
-/// The delay before drafts (commands queued for proposal) that the protocol refused are proposed again.
+/// The delay before drafts (commands queued for proposal) that the protocol refused are proposed
+/// again.
 const REFUSED_RETRY: Duration = Duration::from_millis(20);
 
 impl Replica {
-    /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause of the first one.
+    /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause
+    /// of the first one.
     fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
         let proposal = |(id, draft): (_, &Draft)| Proposal {
             id,
@@ -100,12 +104,14 @@ impl World {
         }
     }
 
-    /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a node has applied it before.
+    /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a
+    /// node has applied it before.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn record_first_apply(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
         let plane = self.replicated_plane.as_mut().filter(|plane| index > plane.last_applied)?;
         plane.last_applied = index;
-        // Other proposals for this index have lost. Those of later terms are removed with the next entry.
+        // Other proposals for this index have lost. Those of later terms are removed with the next
+        // entry.
         plane.proposal_reasons.remove_while(|position| position < (index, term));
         Some(
             plane
@@ -116,7 +122,8 @@ impl World {
         )
     }
 
-    /// Acts on a command that a node has applied, if the node is the first to apply it or is the serving leader.
+    /// Acts on a command that a node has applied, if the node is the first to apply it or is the
+    /// serving leader.
     #[inline(never)]
     fn on_applied(
         &mut self,
@@ -135,7 +142,8 @@ impl World {
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
-                // If a disk lost acknowledged writes, a task may be recorded a second time. Report it only once.
+                // If a disk lost acknowledged writes, a task may be recorded a second time. Report
+                // it only once.
                 if matches!(command, Command::Submit { .. }) && plane.ledger.is_recorded(command) {
                     outcome = Outcome::Ignored;
                 }
@@ -288,7 +296,8 @@ impl World {
             .map_or(0, |index| index.0);
         let kind = match *response {
             Response::ReadAt { index, .. } => {
-                // The client sees the replica's applied state, which may be newer than the read requires.
+                // The client sees the replica's applied state, which may be newer than the read
+                // requires.
                 let applied = self.control_nodes[control.index()]
                     .replica
                     .as_ref()

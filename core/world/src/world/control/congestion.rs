@@ -1,6 +1,10 @@
-//! Overload protection of the control plane: group commit, and deduplication of commands that are in the log.
+//! Overload protection of the control plane: group commit, and deduplication of commands that are
+//! in the log.
 //!
-//! Both prevent congestion collapse. A disk that falls behind delays heartbeats until leaders are deposed, and commands that wait longer than their senders' timeouts fill the log with duplicates. Below the thresholds in this module neither matters, and simpler rules apply: writes are synced one at a time, and each request gets an entry.
+//! Both prevent congestion collapse. A disk that falls behind delays heartbeats until leaders are
+//! deposed, and commands that wait longer than their senders' timeouts fill the log with
+//! duplicates. Below the thresholds in this module neither matters, and simpler rules apply: writes
+//! are synced one at a time, and each request gets an entry.
 
 use crate::ledger::Command;
 use crate::world::World;
@@ -11,14 +15,17 @@ use switchyard_consensus::{Protocol as _, Settings as _};
 /// The number of proposed but unapplied entries at which a leader counts as congested.
 const CONGESTION_ENTRIES: u64 = 1_024;
 
-/// The number of waiting writes at which a disk counts as overloaded, if they also take a third of the shortest election timeout.
+/// The number of waiting writes at which a disk counts as overloaded, if they also take a third of
+/// the shortest election timeout.
 const OVERLOAD_WRITES: u64 = 16;
 
 /// The backlog beyond which a disk that a fault has slowed down uses group commit.
 const SLOW_DISK_BACKLOG: Duration = Duration(10_000_000);
 
 impl World {
-    /// Returns the time at which a write issued now becomes durable. It queues behind `held_batches` batches of effects, the last of which is due at `last_due`. A disk that has fallen behind syncs the write together with that batch.
+    /// Returns the time at which a write issued now becomes durable. It queues behind
+    /// `held_batches` batches of effects, the last of which is due at `last_due`. A disk that has
+    /// fallen behind syncs the write together with that batch.
     pub(super) fn durable_at(&self, last_due: Time, held_batches: usize, sync: Duration) -> Time {
         let backlog = last_due.since(self.now);
         let is_overloaded = self.replicated_plane.as_ref().is_some_and(|plane| {
@@ -39,7 +46,8 @@ impl World {
         })
     }
 
-    /// Records that a leader received `command`. Returns whether to drop it, because the leader is congested and has already proposed it in this term.
+    /// Records that a leader received `command`. Returns whether to drop it, because the leader is
+    /// congested and has already proposed it in this term.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
         let (task, attempt) = match *command {

@@ -1,6 +1,11 @@
-//! A control node's disk that corrupts entries of the log, and what the node does when it reads them at its restart.
+//! A control node's disk that corrupts entries of the log, and what the node does when it reads
+//! them at its restart.
 //!
-//! Three reactions are those that Ganesan et al. found in real systems ("Redundancy Does Not Imply Fault Tolerance", FAST 2017): trusting the data, crashing, and truncating. The fourth, in `repair`, is from Alagappan et al. ("Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). As in that paper, an entry's index and term are stored separately and stay readable. Only Raft's storage is corrupted, and only the entries after its snapshot.
+//! Three reactions are those that Ganesan et al. found in real systems ("Redundancy Does Not Imply
+//! Fault Tolerance", FAST 2017): trusting the data, crashing, and truncating. The fourth, in
+//! `repair`, is from Alagappan et al. ("Protocol-Aware Recovery for Consensus-Based Storage", FAST
+//! 2018). As in that paper, an entry's index and term are stored separately and stay readable. Only
+//! Raft's storage is corrupted, and only the entries after its snapshot.
 
 use crate::ledger::{Command, Ledger};
 use crate::view::DiskFigures;
@@ -38,7 +43,8 @@ impl Disk {
         if let AnyStorage::Raft(storage) = &self.storage { Some(storage) } else { None }
     }
 
-    /// Returns the entry that is `from_end` positions before the last, but no earlier than the first after the snapshot. Returns `None` if it cannot be corrupted.
+    /// Returns the entry that is `from_end` positions before the last, but no earlier than the
+    /// first after the snapshot. Returns `None` if it cannot be corrupted.
     pub fn corruptible_entry(&self, from_end: u32) -> Option<EntryId> {
         let storage = self.raft()?;
         let index = Index(storage.log.last_index().0.saturating_sub(from_end.into()))
@@ -59,7 +65,8 @@ impl Disk {
         });
     }
 
-    /// Replaces every corrupted entry with the garbage that reading it yields: a write that no client sent. The original is lost.
+    /// Replaces every corrupted entry with the garbage that reading it yields: a write that no
+    /// client sent. The original is lost.
     fn garble(&mut self, now: Time) {
         let command = Command::Write { sent: now, letter: Some('?') };
         for (index, term) in self.corrupted_entries.clone() {
@@ -76,7 +83,8 @@ impl World {
         self.replicated_plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
     }
 
-    /// Counts and emits an event about corrupted data, and returns it for use as the cause of later events.
+    /// Counts and emits an event about corrupted data, and returns it for use as the cause of later
+    /// events.
     #[inline(never)]
     pub(in crate::world) fn note_disk_event(
         &mut self,
@@ -125,7 +133,8 @@ impl World {
         );
     }
 
-    /// Restarts a node whose disk has corrupted entries, unless its configured reaction to a failed checksum keeps it down.
+    /// Restarts a node whose disk has corrupted entries, unless its configured reaction to a failed
+    /// checksum keeps it down.
     #[inline(never)]
     pub(in crate::world) fn restart_corrupted(
         &mut self,

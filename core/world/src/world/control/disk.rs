@@ -1,6 +1,11 @@
-//! A control node's disk: the writes that it reports as durable and, for a faulty disk, the writes that really are.
+//! A control node's disk: the writes that it reports as durable and, for a faulty disk, the writes
+//! that really are.
 //!
-//! A protocol trusts the disk's acknowledgements. A "lying" disk acknowledges writes as durable while the latest ones are only in a cache that a crash erases, so an acknowledged vote or log entry can disappear. That is outside the protocols' fault model ("state ... updated on stable storage before responding", figure 2 of the Raft paper), so a safety property may be violated afterwards, and the run reports which one.
+//! A protocol trusts the disk's acknowledgements. A "lying" disk acknowledges writes as durable
+//! while the latest ones are only in a cache that a crash erases, so an acknowledged vote or log
+//! entry can disappear. That is outside the protocols' fault model ("state ... updated on stable
+//! storage before responding", figure 2 of the Raft paper), so a safety property may be violated
+//! afterwards, and the run reports which one.
 
 use crate::world::control::corruption::{EntryId, RaftStorage};
 use crate::world::control::host::{Process, Storage, Write};
@@ -23,7 +28,8 @@ pub(in crate::world) struct Disk {
     pub corrupted_entries: Vec<EntryId>,
     /// The number of corrupted entries that were read and accepted as valid.
     pub misread: u32,
-    /// The number of entries that were truncated after a failed checksum, regardless of whether they were committed.
+    /// The number of entries that were truncated after a failed checksum, regardless of whether
+    /// they were committed.
     pub truncated: u64,
 }
 
@@ -34,7 +40,8 @@ struct UnsyncedWrites {
     max: usize,
     /// The storage state that survives a crash.
     durable: Storage,
-    /// The writes that were acknowledged but are not durable, oldest first. Invariant: there are at most `max`, and applying them to `durable` gives `Disk::storage`.
+    /// The writes that were acknowledged but are not durable, oldest first. Invariant: there are at
+    /// most `max`, and applying them to `durable` gives `Disk::storage`.
     cached: VecDeque<Write>,
 }
 
@@ -64,7 +71,8 @@ impl Disk {
         }
     }
 
-    /// Changes Raft's storage in place. The node must be down, so that there are no unsynced writes.
+    /// Changes Raft's storage in place. The node must be down, so that there are no unsynced
+    /// writes.
     pub(super) fn rewrite(&mut self, change: &dyn Fn(&mut RaftStorage)) {
         let durable = self.unsynced.as_mut().map(|unsynced| &mut unsynced.durable);
         for storage in std::iter::once(&mut self.storage).chain(durable) {
@@ -75,7 +83,8 @@ impl Disk {
         self.forget_replaced();
     }
 
-    /// Makes the disk keep its last `writes` writes unsynced although it acknowledges them. A value of 0 syncs everything and restores correct behaviour.
+    /// Makes the disk keep its last `writes` writes unsynced although it acknowledges them. A value
+    /// of 0 syncs everything and restores correct behaviour.
     pub fn set_unsynced_max(&mut self, writes: u32) {
         let max = writes as usize;
         match &mut self.unsynced {

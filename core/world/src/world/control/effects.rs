@@ -1,10 +1,15 @@
 //! Effects: calls a replica's handlers, and performs what they request.
 //!
-//! Effects are performed in order. Committed entries change the node's ledger. The first time that any node applies an entry, the world updates its metrics and trace, and the serving leader performs the command's side effects.
+//! Effects are performed in order. Committed entries change the node's ledger. The first time that
+//! any node applies an entry, the world updates its metrics and trace, and the serving leader
+//! performs the command's side effects.
 //!
-//! Nothing here calls the protocol while effects are being performed. Commands that result from applied entries are queued as drafts until all events of this instant have happened, and then enter the log as one batch.
+//! Nothing here calls the protocol while effects are being performed. Commands that result from
+//! applied entries are queued as drafts until all events of this instant have happened, and then
+//! enter the log as one batch.
 //!
-//! The generic functions are compiled once per protocol. They are not inlined, because a run needs only those of its own protocol.
+//! The generic functions are compiled once per protocol. They are not inlined, because a run needs
+//! only those of its own protocol.
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::host::{Message, Process};
@@ -128,7 +133,8 @@ impl World {
         }
     }
 
-    /// Performs the effects in `out`. Trace notes and timers take effect at once, and the others as soon as all earlier writes are durable.
+    /// Performs the effects in `out`. Trace notes and timers take effect at once, and the others as
+    /// soon as all earlier writes are durable.
     #[inline]
     pub(super) fn perform<P: LedgerProtocol>(
         &mut self,
@@ -217,7 +223,8 @@ impl World {
         }
     }
 
-    /// Queues effects until the disk has synced. Writes are sequential, and every later effect waits for them.
+    /// Queues effects until the disk has synced. Writes are sequential, and every later effect
+    /// waits for them.
     #[inline(never)]
     fn hold_for_disk(&mut self, control: ReplicaId, mut held: HeldEffects) {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return };
@@ -260,7 +267,8 @@ impl World {
         }
     }
 
-    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a proposal's log position is known before its entry is applied.
+    /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
+    /// proposal's log position is known before its entry is applied.
     fn respond<P: Protocol>(
         &mut self,
         control: ReplicaId,
@@ -275,7 +283,8 @@ impl World {
         }
     }
 
-    /// Drains `out` and performs its effects, except notes, timers and responses, which were handled earlier.
+    /// Drains `out` and performs its effects, except notes, timers and responses, which were
+    /// handled earlier.
     #[inline]
     fn execute_effects<P: LedgerProtocol>(
         &mut self,
@@ -319,14 +328,16 @@ impl World {
                 | Effect::CancelTimer(_) => {}
             }
         }
-        // Skip the exhausted iterator's destructor: it has nothing to drop or move, yet costs as much as an effect.
+        // Skip the exhausted iterator's destructor: it has nothing to drop or move, yet costs as
+        // much as an effect.
         std::mem::forget(effects);
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
         }
     }
 
-    /// Sets `timer` to a random delay between `min` and `max`, replacing a pending timer of the same kind.
+    /// Sets `timer` to a random delay between `min` and `max`, replacing a pending timer of the
+    /// same kind.
     #[inline(never)]
     pub(super) fn set_timer<P: LedgerProtocol>(
         &mut self,
@@ -342,7 +353,10 @@ impl World {
         let span = max.0.saturating_sub(min.0) + 1;
         let jitter = match self.network.common_seed {
             Some(seed) if timer.alarm() == Alarm::Election => {
-                // Compared protocols must share the same random timeout, but they restart their timers at different rates. So the value changes only when the timer has expired or a leader was elected. Without the latter, the losers of an election would keep their longer timeouts.
+                // Compared protocols must share the same random timeout, but they restart their
+                // timers at different rates. So the value changes only when the timer has expired
+                // or a leader was elected. Without the latter, the losers of an election would keep
+                // their longer timeouts.
                 let is_nominated = self
                     .replicated_plane
                     .as_ref()
@@ -388,7 +402,8 @@ impl World {
 
 /// Returns whether an effect belongs to the refusal of drafts during a transfer of leadership.
 ///
-/// Such a refusal depends on no write. It must not wait for the disk, because the drafts are retried only if it comes at once.
+/// Such a refusal depends on no write. It must not wait for the disk, because the drafts are
+/// retried only if it comes at once.
 fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
     matches!(
         effect,

@@ -1,6 +1,8 @@
-//! The host of the consensus protocol: the state of a replicated control plane, and the start of its replicas.
+//! The host of the consensus protocol: the state of a replicated control plane, and the start of
+//! its replicas.
 //!
-//! The protocol is a pure state machine without a clock, network, randomness or disk. The `effects` module provides them.
+//! The protocol is a pure state machine without a clock, network, randomness or disk. The `effects`
+//! module provides them.
 
 use crate::ledger::{Command, Ledger};
 use crate::view::{DiskFigures, ProtocolView};
@@ -41,7 +43,8 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The disk corruption counters, except `down` and `broken`, which are computed on demand.
     pub disk_counts: DiskFigures,
     pub seed: u64,
-    /// Whether the script starts the first campaign, so that the drawn timeouts do not choose the first leader.
+    /// Whether the script starts the first campaign, so that the drawn timeouts do not choose the
+    /// first leader.
     pub is_first_leader_nominated: bool,
     /// The members at the start.
     pub initial_membership: Membership,
@@ -160,7 +163,8 @@ impl World {
         }
     }
 
-    /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of its entries.
+    /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of
+    /// its entries.
     fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
         let Some((latest_term, plane)) =
             logs.values().flatten().max().zip(self.replicated_plane.as_ref())
@@ -248,7 +252,8 @@ impl World {
         }
     }
 
-    /// Returns the node with the highest term among the running nodes that consider themselves leader.
+    /// Returns the node with the highest term among the running nodes that consider themselves
+    /// leader.
     pub(in crate::world) fn leader(&self) -> Option<ReplicaId> {
         let leader_term = |node: &ControlNode| {
             let status = node.replica.as_ref()?.process.as_ref()?.status();

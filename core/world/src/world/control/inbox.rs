@@ -1,8 +1,12 @@
-//! A control node's inbox. Inputs are handled at once, unless the node is paused, slow, or waiting for its disk.
+//! A control node's inbox. Inputs are handled at once, unless the node is paused, slow, or waiting
+//! for its disk.
 //!
-//! Inputs that cannot be handled at once wait in the inbox, in order. A slow node handles messages and timers one at a time, each after its processing delay, and skips a timer that was reset in the meantime. A node whose disk is too far behind handles nothing until the disk has caught up.
+//! Inputs that cannot be handled at once wait in the inbox, in order. A slow node handles messages
+//! and timers one at a time, each after its processing delay, and skips a timer that was reset in
+//! the meantime. A node whose disk is too far behind handles nothing until the disk has caught up.
 //!
-//! All queues are bounded, and a full inbox accepts no messages. A message between control nodes is then lost, and one on a reliable connection is retransmitted later, like any lost message.
+//! All queues are bounded, and a full inbox accepts no messages. A message between control nodes is
+//! then lost, and one on a reliable connection is retransmitted later, like any lost message.
 
 use crate::world::control::host::Message;
 use crate::world::control::node::Replica;
@@ -35,7 +39,8 @@ pub(in crate::world) enum DeferredInput {
         repair: Box<Repair>,
         cause: Option<Seq>,
     },
-    /// The expiry of the timer in slot `index`. It is ignored unless the slot still holds timer `id`.
+    /// The expiry of the timer in slot `index`. It is ignored unless the slot still holds timer
+    /// `id`.
     Timer {
         index: u16,
         id: TimerId,
@@ -43,7 +48,8 @@ pub(in crate::world) enum DeferredInput {
 }
 
 impl Replica {
-    /// Returns whether the replica can handle an input: it is healthy, and its disk is not too far behind.
+    /// Returns whether the replica can handle an input: it is healthy, and its disk is not too far
+    /// behind.
     pub fn is_ready(&self) -> bool {
         self.is_healthy() && self.held_effects.len() < HELD_MAX
     }
@@ -55,7 +61,8 @@ impl Replica {
             .is_some_and(|armed| armed.is_some_and(|armed| armed.id == id))
     }
 
-    /// Drops timers that were reset while they waited from the front of the inbox, so that they cost no processing time.
+    /// Drops timers that were reset while they waited from the front of the inbox, so that they
+    /// cost no processing time.
     fn skip_stale_timers(&mut self) {
         while let Some(&DeferredInput::Timer { index, id }) = self.inbox.front()
             && !self.is_set(index, id)
@@ -107,7 +114,8 @@ impl World {
             .is_some_and(|replica| replica.reads_at_once())
     }
 
-    /// Receives a message from a worker or the gateway, like [`World::receive`]. Messages are large, so this avoids wrapping one that is handled at once.
+    /// Receives a message from a worker or the gateway, like [`World::receive`]. Messages are
+    /// large, so this avoids wrapping one that is handled at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn receive_envelope(
         &mut self,
@@ -122,7 +130,8 @@ impl World {
         }
     }
 
-    /// Receives a protocol message from a peer, like [`World::receive`], without wrapping one that is handled at once.
+    /// Receives a protocol message from a peer, like [`World::receive`], without wrapping one that
+    /// is handled at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn receive_packet(
         &mut self,
@@ -164,7 +173,8 @@ impl World {
         }
     }
 
-    /// Handles all waiting inputs, unless the node is paused or waiting for its disk. A slow node only starts on the first.
+    /// Handles all waiting inputs, unless the node is paused or waiting for its disk. A slow node
+    /// only starts on the first.
     pub(in crate::world) fn drain_inbox(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         while let Some(replica) = &mut self.control_nodes[control.index()].replica {
             let ready = replica.is_ready() && replica.delay.is_zero();
@@ -252,7 +262,8 @@ impl World {
         self.step_on_timer(control, armed.timer, sink);
     }
 
-    /// Resumes a paused node: handles its waiting inputs, and then fires the timers that expired in the meantime and have not been reset.
+    /// Resumes a paused node: handles its waiting inputs, and then fires the timers that expired in
+    /// the meantime and have not been reset.
     pub(in crate::world) fn catch_up(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.on_synced(control, sink);

@@ -1,11 +1,13 @@
 //! Keeps the gateway and the workers from following outdated redirects in a circle.
 //!
-//! A client that gets no answer asks the next control node. If that node is cut off with a former leader, it sends the client
-//! back there each time, and the client never reaches the nodes after it.
+//! A client that gets no answer asks the next control node. If that node is cut off with a former
+//! leader, it sends the client back there each time, and the client never reaches the nodes after
+//! it.
 
 use switchyard_base::ids::ReplicaId;
 
-/// The number of redirects that may end in a timeout before the client tries each node in turn. A few do so in an ordinary failover.
+/// The number of redirects that may end in a timeout before the client tries each node in turn. A
+/// few do so in an ordinary failover.
 const DEAD_ENDS_MAX: u32 = 4;
 
 /// The redirects that a client has followed since a leader last served it.
@@ -25,7 +27,8 @@ impl LeaderSearch {
         self.dead_ends > DEAD_ENDS_MAX
     }
 
-    /// Returns which of the `node_count` control nodes to try after a timeout. `next` is the default choice.
+    /// Returns which of the `node_count` control nodes to try after a timeout. `next` is the
+    /// default choice.
     pub fn on_timeout(&mut self, next: ReplicaId, node_count: u8) -> ReplicaId {
         if !std::mem::take(&mut self.was_redirected) {
             return next;

@@ -1,7 +1,11 @@
-//! Leadership: a leader starts to serve once it has applied everything that leaders before it may have recorded, and
-//! stops when it steps down.
+//! Leadership: a leader starts to serve once it has applied everything that leaders before it may
+//! have recorded, and stops when it steps down.
 //!
-//! A new leader has only the ledger, from which it rebuilds its dispatcher: waiting tasks go back into the queue, and assigned tasks stay on their nodes. It then announces itself to the gateway and all workers, and resends every unfinished order under the same attempt number. A worker ignores an order that it already has. So every decision that the previous leader recorded but did not send is sent now, and nothing is assigned twice.
+//! A new leader has only the ledger, from which it rebuilds its dispatcher: waiting tasks go back
+//! into the queue, and assigned tasks stay on their nodes. It then announces itself to the gateway
+//! and all workers, and resends every unfinished order under the same attempt number. A worker
+//! ignores an order that it already has. So every decision that the previous leader recorded but
+//! did not send is sent now, and nothing is assigned twice.
 //!
 //! A primary whose lease merely lapsed for a while is not a new leader: see `not_serving`.
 
@@ -75,7 +79,8 @@ impl World {
             .map_or(Term(0), |process| process.status().term)
     }
 
-    /// Makes a serving node step down if it is no longer the leader of the term in which it began to serve.
+    /// Makes a serving node step down if it is no longer the leader of the term in which it began
+    /// to serve.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn check_leadership(
         &mut self,
@@ -123,7 +128,8 @@ impl World {
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
     }
 
-    /// Makes a leader start serving, now that it has applied everything that its predecessors may have recorded.
+    /// Makes a leader start serving, now that it has applied everything that its predecessors may
+    /// have recorded.
     #[cold]
     pub(in crate::world) fn start_serving(
         &mut self,
@@ -134,7 +140,8 @@ impl World {
     ) {
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| !node.serving) else { return };
-        // While this effect waited for the disk, the node may have been deposed, or have served and lost its lease again.
+        // While this effect waited for the disk, the node may have been deposed, or have served and
+        // lost its lease again.
         let is_outdated =
             replica.not_serving.as_ref().is_some_and(|lapse| replica.applied < lapse.last_index);
         if !replica.leads_in(term) || is_outdated {
@@ -195,7 +202,8 @@ impl World {
         for node in (0..self.workers.len() as u16).map(NodeId) {
             self.watch_node(control, node);
         }
-        // Restore the containers' reservations first, because early binding immediately assigns waiting tasks to the remaining capacity.
+        // Restore the containers' reservations first, because early binding immediately assigns
+        // waiting tasks to the remaining capacity.
         self.restore_reservations(control);
         let open = self.control_nodes[control.index()].ledger.open();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
@@ -211,7 +219,8 @@ impl World {
         }
     }
 
-    /// Resends the orders for all assigned tasks and placed containers, and takes them away from nodes that are down or removed.
+    /// Resends the orders for all assigned tasks and placed containers, and takes them away from
+    /// nodes that are down or removed.
     fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let assigned =
@@ -389,7 +398,8 @@ impl World {
         }
     }
 
-    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the original.
+    /// Handles the gateway's request to record `command`. A duplicate gets the same answer as the
+    /// original.
     fn on_gateway_request(
         &mut self,
         control: ReplicaId,
@@ -441,7 +451,8 @@ impl World {
         );
     }
 
-    /// Proposes `command`, or acknowledges it without a log entry if it is already recorded or stale.
+    /// Proposes `command`, or acknowledges it without a log entry if it is already recorded or
+    /// stale.
     fn record_or_ack(
         &mut self,
         control: ReplicaId,

@@ -1,4 +1,6 @@
-//! Membership changes of a replicated control plane. They are made step by step through inputs to the leader, or by a simulated operator who drives a whole change to completion, across leader changes.
+//! Membership changes of a replicated control plane. They are made step by step through inputs to
+//! the leader, or by a simulated operator who drives a whole change to completion, across leader
+//! changes.
 
 use crate::world::control::node::Replica;
 use crate::world::{Timer, World};
@@ -11,7 +13,8 @@ use switchyard_consensus::{
 use switchyard_scenario::{ChangeWay, Input};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
-/// The interval at which the operator checks the progress of a membership change and requests the next step.
+/// The interval at which the operator checks the progress of a membership change and requests the
+/// next step.
 const OPERATOR_INTERVAL: Duration = Duration::from_millis(100);
 
 impl World {
@@ -109,7 +112,8 @@ impl World {
         }
     }
 
-    /// Creates the `voters` that do not exist yet, and starts the operator that changes the membership to them.
+    /// Creates the `voters` that do not exist yet, and starts the operator that changes the
+    /// membership to them.
     fn set_replicas(
         &mut self,
         voters: &[String],
@@ -169,7 +173,8 @@ fn control_index(name: &str) -> Result<u8, String> {
         .ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))
 }
 
-/// Returns the next membership change towards `goal`. New voters join as learners first and are then promoted, all at once or one at a time. The other members are removed last.
+/// Returns the next membership change towards `goal`. New voters join as learners first and are
+/// then promoted, all at once or one at a time. The other members are removed last.
 fn next_step(goal: ReplicaSet, method: ChangeWay, members: &Membership) -> Option<Change> {
     if members.is_joint() {
         return None; // the leader leaves the joint configuration by itself

@@ -1,8 +1,9 @@
-//! A control node: a copy of the ledger, a dispatcher that works while the node leads, and, with a replicated control
-//! plane, the replica of the protocol with its disk, its timers and its health.
+//! A control node: a copy of the ledger, a dispatcher that works while the node leads, and, with a
+//! replicated control plane, the replica of the protocol with its disk, its timers and its health.
 //!
-//! A disk makes writes durable after a while. Until then the effects that follow a write are held back, in order, and a crash
-//! forgets them together with the write. Only the messages that the protocol releases early do not wait.
+//! A disk makes writes durable after a while. Until then the effects that follow a write are held
+//! back, in order, and a crash forgets them together with the write. Only the messages that the
+//! protocol releases early do not wait.
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::disk::Disk;
@@ -28,7 +29,8 @@ pub(in crate::world) struct ControlNode {
     pub ledger: Ledger,
     /// The task dispatcher. Its state is meaningful only while `serving` is set.
     pub dispatcher: Dispatcher,
-    /// Whether the node is the leader and its ledger is up to date, so that its dispatcher makes decisions. Always `true` with the control plane `none`.
+    /// Whether the node is the leader and its ledger is up to date, so that its dispatcher makes
+    /// decisions. Always `true` with the control plane `none`.
     pub serving: bool,
     /// The consensus replica; `None` with the control plane `none`.
     pub replica: Option<Box<Replica>>,
@@ -65,7 +67,8 @@ pub(in crate::world) struct Replica {
     pub serving_term: Term,
     /// The saved state of a primary that has temporarily stopped serving.
     pub not_serving: Option<Box<NotServing>>,
-    /// The commands from the dispatcher and from clients that the log has not accepted yet, in order.
+    /// The commands from the dispatcher and from clients that the log has not accepted yet, in
+    /// order.
     pub drafts: AscendingMap<RequestId, Draft>,
     /// The request ID of the next draft.
     pub next_draft: u64,
@@ -73,7 +76,8 @@ pub(in crate::world) struct Replica {
     pub next_unproposed: u64,
     /// The index of the last entry applied to the node's ledger.
     pub applied: Index,
-    /// The commit index at the last snapshot. That snapshot has answered all requests for one up to this index.
+    /// The commit index at the last snapshot. That snapshot has answered all requests for one up to
+    /// this index.
     pub commit_at_snapshot: Index,
 }
 
@@ -165,10 +169,11 @@ impl ControlNode {
         }
     }
 
-    /// Returns the request that gives the protocol a snapshot of the ledger, which has everything up to `index`.
+    /// Returns the request that gives the protocol a snapshot of the ledger, which has everything
+    /// up to `index`.
     ///
-    /// A protocol asks with every commit until it has a snapshot, so several requests can wait behind a slow disk. All but
-    /// the first get `None`, since each snapshot is one more write.
+    /// A protocol asks with every commit until it has a snapshot, so several requests can wait
+    /// behind a slow disk. All but the first get `None`, since each snapshot is one more write.
     #[cold]
     pub fn snapshot_request(&mut self, index: Index) -> Option<Request<Command, Arc<Ledger>>> {
         let replica = self.replica.as_mut().filter(|replica| index > replica.commit_at_snapshot)?;
@@ -222,7 +227,8 @@ impl Replica {
         )
     }
 
-    /// Returns the index before the first retained log entry, reading it from the disk if the node is down.
+    /// Returns the index before the first retained log entry, reading it from the disk if the node
+    /// is down.
     fn base_index(&self) -> Index {
         self.process.as_ref().map_or_else(
             || Process::stored(&self.disk.storage).base,

@@ -1,6 +1,10 @@
-//! Lapses in primary-backup replication: periods in which a primary does not serve, until its lease is renewed or its new backups have its state.
+//! Lapses in primary-backup replication: periods in which a primary does not serve, until its lease
+//! is renewed or its new backups have its state.
 //!
-//! The primary is the same process after a lapse, and no other node has led in between, so it keeps part of its dispatcher's state. On a slow network lapses occur several times a second. If that state were reset each time, the failure detector would never time out, and round robin would never get past the first worker.
+//! The primary is the same process after a lapse, and no other node has led in between, so it keeps
+//! part of its dispatcher's state. On a slow network lapses occur several times a second. If that
+//! state were reset each time, the failure detector would never time out, and round robin would
+//! never get past the first worker.
 
 use crate::ledger::Ledger;
 use crate::world::World;
@@ -11,7 +15,8 @@ use switchyard_base::ids::{NodeId, ReplicaId};
 use switchyard_consensus::{Index, Protocol as _, Term};
 use switchyard_trace::trace::PolicyFamily;
 
-/// The length beyond which a lapse does not count towards the silence of workers, because the primary itself may have been cut off.
+/// The length beyond which a lapse does not count towards the silence of workers, because the
+/// primary itself may have been cut off.
 const LONG_LAPSE: Duration = Duration::SECOND;
 
 #[derive(Clone)]
@@ -23,7 +28,8 @@ pub(in crate::world) struct NotServing {
     /// The view number in which the primary served.
     pub term: Term,
     pub since: Time,
-    /// The end of the log when the lapse began. The primary serves again only once it has applied this entry.
+    /// The end of the log when the lapse began. The primary serves again only once it has applied
+    /// this entry.
     pub last_index: Index,
 }
 
@@ -34,14 +40,16 @@ impl NotServing {
 }
 
 impl Replica {
-    /// Returns whether the latest view that the replica knows has `id` as its primary, whether or not it may serve.
+    /// Returns whether the latest view that the replica knows has `id` as its primary, whether or
+    /// not it may serve.
     pub fn is_primary(&self, id: ReplicaId) -> bool {
         self.process.as_ref().is_some_and(|process| process.status().leader == Some(id))
     }
 }
 
 impl World {
-    /// Returns the serving control node, or else the lapsed primary of the latest view, together with its dispatcher.
+    /// Returns the serving control node, or else the lapsed primary of the latest view, together
+    /// with its dispatcher.
     pub(in crate::world) fn acting_dispatcher(&self) -> Option<(ReplicaId, &Dispatcher)> {
         if let Some(control) = self.serving_control() {
             return Some((control, &self.control_nodes[control.index()].dispatcher));
@@ -71,7 +79,8 @@ impl ControlNode {
         }
     }
 
-    /// Restores the state that was saved during a lapse into a dispatcher that has just been rebuilt from the ledger.
+    /// Restores the state that was saved during a lapse into a dispatcher that has just been
+    /// rebuilt from the ledger.
     pub fn resume_serving(&mut self, now: Time) {
         let Some(replica) = &mut self.replica else { return };
         let Some(not_serving) = replica.not_serving.take() else { return };

@@ -1,6 +1,11 @@
-//! Proposals: the control plane turns messages into commands, and acts on them once they are recorded.
+//! Proposals: the control plane turns messages into commands, and acts on them once they are
+//! recorded.
 //!
-//! When the control plane is `none`, there is one copy of the ledger and a proposed command is applied at once. The consequences of a command are split in two, so that a replicated log can come between proposing and applying it. The `note_…` functions update the metrics and emit the event, once however many replicas there are. The `follow_…` functions perform the serving leader's side effects: updating its dispatcher, and sending orders and replies.
+//! When the control plane is `none`, there is one copy of the ledger and a proposed command is
+//! applied at once. The consequences of a command are split in two, so that a replicated log can
+//! come between proposing and applying it. The `note_…` functions update the metrics and emit the
+//! event, once however many replicas there are. The `follow_…` functions perform the serving
+//! leader's side effects: updating its dispatcher, and sending orders and replies.
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::stats::Sample;
@@ -47,7 +52,8 @@ impl World {
         self.replicated_plane.as_ref().map_or(&self.control_nodes[0].ledger, |plane| &plane.ledger)
     }
 
-    /// Returns the dispatcher that views show: that of the serving leader with the highest term, or else that of the first node.
+    /// Returns the dispatcher that views show: that of the serving leader with the highest term, or
+    /// else that of the first node.
     pub(in crate::world) fn dispatcher(&self) -> &Dispatcher {
         let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.serving_term);
         let serving =
@@ -55,7 +61,8 @@ impl World {
         &serving.unwrap_or(&self.control_nodes[0]).dispatcher
     }
 
-    /// Proposes `command`. It is queued for the log in a replicated control plane, and otherwise applied at once with its side effects.
+    /// Proposes `command`. It is queued for the log in a replicated control plane, and otherwise
+    /// applied at once with its side effects.
     #[inline(always)] // callers know which command it is
     pub(in crate::world) fn propose(
         &mut self,
@@ -72,7 +79,8 @@ impl World {
         self.follow_command(control, &command, outcome, context, cause, sink);
     }
 
-    /// Updates the metrics and emits the event for a command that is applied for the first time. Returns the event to use as the cause of later ones.
+    /// Updates the metrics and emits the event for a command that is applied for the first time.
+    /// Returns the event to use as the cause of later ones.
     #[inline(always)]
     pub(in crate::world) fn note_command(
         &mut self,
@@ -349,7 +357,8 @@ impl World {
         self.emit_routine(sink, Site::Control(control), cause, kind)
     }
 
-    /// Notifies the client that `task` is completed. A replicated control plane does this in `acknowledge` instead.
+    /// Notifies the client that `task` is completed. A replicated control plane does this in
+    /// `acknowledge` instead.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.replicated_plane.is_none()

@@ -1,13 +1,17 @@
 //! Repair of a control node's corrupted log entries from its peers, at one entry per round trip.
 //!
-//! The node neither votes nor stores entries during a repair, so entries that it acknowledged before cannot be outvoted. It asks every peer for the entry by index and term, and retries after each shortest election timeout. Any of three answers resolves an entry:
+//! The node neither votes nor stores entries during a repair, so entries that it acknowledged
+//! before cannot be outvoted. It asks every peer for the entry by index and term, and retries after
+//! each shortest election timeout. Any of three answers resolves an entry:
 //!
 //! - a copy, which by log matching is the same entry;
 //! - a snapshot that reaches its index, which holds what was committed there;
-//! - a leader's statement that it has no such entry, if the leader's term is not before the node's own. The node
-//!   acknowledged nothing in a later term, so by leader completeness the entry and those after it were not committed.
+//! - a leader's statement that it has no such entry, if the leader's term is not before the node's
+//!   own. The node acknowledged nothing in a later term, so by leader completeness the entry and
+//!   those after it were not committed.
 //!
-//! Nodes under repair answer from their intact entries, so a cluster recovers in which every log is damaged somewhere else.
+//! Nodes under repair answer from their intact entries, so a cluster recovers in which every log is
+//! damaged somewhere else.
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::corruption::{EntryId, RaftStorage, overwrite, snapshot_index};
@@ -56,7 +60,8 @@ impl Repair {
 }
 
 impl Replica {
-    /// Returns the replica's answer to a repair request, if it has one. A running node answers from its log in memory, which the disk cannot corrupt.
+    /// Returns the replica's answer to a repair request, if it has one. A running node answers from
+    /// its log in memory, which the disk cannot corrupt.
     fn answer(&self, (index, term): EntryId) -> Option<Answer> {
         let storage = self.disk.raft()?;
         let entry = match &self.process {

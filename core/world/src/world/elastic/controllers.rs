@@ -13,12 +13,14 @@ impl World {
         self.scalers().get(autoscaler)?.last_turn
     }
 
-    /// Returns the load before each iteration, as the number of containers that the running requests would fill. Older iterations are downsampled.
+    /// Returns the load before each iteration, as the number of containers that the running
+    /// requests would fill. Older iterations are downsampled.
     pub fn scaling_loads(&self, autoscaler: usize) -> &[(Time, f64)] {
         self.scalers().get(autoscaler).map_or(&[], |scaler| &scaler.loads)
     }
 
-    /// Returns the fraction of a container's request slots that are in use, or `None` unless it is ready and has an autoscaler.
+    /// Returns the fraction of a container's request slots that are in use, or `None` unless it is
+    /// ready and has an autoscaler.
     pub fn container_load(&self, container: ContainerId) -> Option<f64> {
         self.scalers().iter().find_map(|scaler| {
             let node = scaler
@@ -33,7 +35,8 @@ impl World {
         })
     }
 
-    /// Returns the pool's index in the scenario and the joining time of each node that is being provisioned.
+    /// Returns the pool's index in the scenario and the joining time of each node that is being
+    /// provisioned.
     pub fn ordered_nodes(&self) -> Vec<(usize, Time)> {
         let orders = self.is_elastic().then(|| &self.elastic().pools.orders);
         orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()

@@ -1,7 +1,8 @@
 //! Endpoints: the containers of a service, as the candidates for the requests of its class.
 //!
-//! Balancers remember candidates by index and hash them by name. So a container keeps its entry for as long as it stays on its node,
-//! and the first entry of a node has that node's name: `w1`, then `w1#2`.
+//! Balancers remember candidates by index and hash them by name. So a container keeps its entry for
+//! as long as it stays on its node, and the first entry of a node has that node's name: `w1`, then
+//! `w1#2`.
 
 use super::{Elastic, state};
 use crate::stats::Gauge;
@@ -83,7 +84,8 @@ impl Endpoints {
         }
     }
 
-    /// Returns the capacity for requests of a replica on a node with the resources `node`. Any single request fits in it.
+    /// Returns the capacity for requests of a replica on a node with the resources `node`. Any
+    /// single request fits in it.
     pub fn capacity_on(&self, node: &Resources) -> Resources {
         combine(&combine(&self.size, node, u32::min), &self.request_max, u32::max)
     }
@@ -127,7 +129,8 @@ impl Endpoints {
         }
     }
 
-    /// Returns a vacant entry for `node`, creating one if necessary. Entries of removed nodes are reused, which bounds their number.
+    /// Returns a vacant entry for `node`, creating one if necessary. Entries of removed nodes are
+    /// reused, which bounds their number.
     fn vacant_on(&mut self, world: &World, node: NodeId) -> &mut Endpoint {
         let vacant = |predicate: &dyn Fn(NodeId) -> bool| {
             self.entries.iter().position(|entry| entry.container.is_none() && predicate(entry.node))
@@ -210,7 +213,8 @@ impl World {
         ))
     }
 
-    /// Returns the number of recorded requests that are neither running nor in I/O, for one class or, with `None`, for all.
+    /// Returns the number of recorded requests that are neither running nor in I/O, for one class
+    /// or, with `None`, for all.
     pub(in crate::world) fn waiting_requests(&self, class: Option<ClassId>) -> u32 {
         let waiting = |endpoints: &Endpoints| {
             let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
@@ -228,12 +232,14 @@ impl World {
             .sum()
     }
 
-    /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1 when it ends.
+    /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1
+    /// when it ends.
     pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
         let Some(task) = self.tasks.get_mut(task) else { return };
         let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
-        // An input may submit a request that needs more than a replica has. Cap its demand at one whole replica.
+        // An input may submit a request that needs more than a replica has. Cap its demand at one
+        // whole replica.
         if !endpoints.request_max.fits(&task.attributes.demand) {
             let capacities = self
                 .workers
@@ -245,7 +251,8 @@ impl World {
         }
     }
 
-    /// Returns the endpoints as candidates for a load balancer. As in Kubernetes, a container on a cordoned node keeps serving.
+    /// Returns the endpoints as candidates for a load balancer. As in Kubernetes, a container on a
+    /// cordoned node keeps serving.
     pub(in crate::world) fn replica_candidates(
         &self,
         control: ReplicaId,

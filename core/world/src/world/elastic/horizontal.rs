@@ -1,6 +1,9 @@
-//! The horizontal autoscaler in a run. Each iteration turns the measured usage into a recommendation, by the rules of [`switchyard_algorithms::kube::hpa`].
+//! The horizontal autoscaler in a run. Each iteration turns the measured usage into a
+//! recommendation, by the rules of [`switchyard_algorithms::kube::hpa`].
 //!
-//! A container that became ready since the last iteration has no metrics yet. A forecast and a schedule can only raise the recommendation, which then passes through stabilisation windows, scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone.
+//! A container that became ready since the last iteration has no metrics yet. A forecast and a
+//! schedule can only raise the recommendation, which then passes through stabilisation windows,
+//! scaling policies and bounds. As in Kubernetes, a service that was scaled to zero is left alone.
 
 use super::endpoints::Endpoints;
 use super::state;
@@ -35,7 +38,8 @@ pub(super) struct Scaler {
     pub slots: u32,
     pub history: History,
     pub view: AutoscalerView,
-    /// The latest iteration. This field and `loads` are only for display, and no decision depends on them.
+    /// The latest iteration. This field and `loads` are only for display, and no decision depends
+    /// on them.
     pub last_turn: Option<ScalingTurn>,
     pub loads: Vec<(Time, f64)>,
     /// The sum of the desired replica counts over all `iterations` so far.
@@ -43,7 +47,8 @@ pub(super) struct Scaler {
     pub iterations: u64,
     /// The CPU request of a container, in thousandths of a processor.
     cpu_request: u32,
-    /// The CPU limit of a container, or else its request, in thousandths. The container uses all of it while warming up.
+    /// The CPU limit of a container, or else its request, in thousandths. The container uses all of
+    /// it while warming up.
     cpu_limit: u32,
     rule: Autoscaler,
     /// A user script that replaces the built-in recommendation from the metric.
@@ -55,7 +60,8 @@ pub(super) struct Scaler {
 }
 
 impl World {
-    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, the percentage that `spec` cannot hold.
+    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, the
+    /// percentage that `spec` cannot hold.
     pub(super) fn scaler(
         &self,
         spec: &Horizontal,
@@ -178,7 +184,9 @@ impl World {
 }
 
 impl Scaler {
-    /// Reads and resets the usage meters. Returns the replica count that the metric calls for, the load as a number of containers at their target, and the pair of containers measured and metric value.
+    /// Reads and resets the usage meters. Returns the replica count that the metric calls for, the
+    /// load as a number of containers at their target, and the pair of containers measured and
+    /// metric value.
     fn measure(
         &mut self,
         workers: &mut [Worker],
@@ -215,7 +223,8 @@ impl Scaler {
             } else {
                 Usage::Ready((!is_new).then_some(value as i64))
             };
-            // The forecast uses the load from served requests, which neither a warm-up nor a new container distorts.
+            // The forecast uses the load from served requests, which neither a warm-up nor a new
+            // container distorts.
             busy_sum += busy;
             cpu_sum += cpu;
             pods.push(Measured { request: request.into(), usage });
@@ -278,7 +287,8 @@ impl Scaler {
         self.loads.push((now, load));
     }
 
-    /// Returns the largest of the replica counts from the metric, the forecast and the schedule, together with its source.
+    /// Returns the largest of the replica counts from the metric, the forecast and the schedule,
+    /// together with its source.
     fn raise(
         &mut self,
         spec: &Horizontal,
@@ -311,7 +321,8 @@ impl Scaler {
     }
 }
 
-/// Returns the number of containers that have metrics, and their mean usage passed through `convert`.
+/// Returns the number of containers that have metrics, and their mean usage passed through
+/// `convert`.
 fn mean_usage(pods: &[Measured], convert: impl Fn(f64) -> f64) -> (u32, f64) {
     let (count, sum) = pods.iter().fold((0, 0.0), |(count, sum), pod| match pod.usage {
         Usage::Ready(Some(value)) => (count + 1, sum + value as f64),

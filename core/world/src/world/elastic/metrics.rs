@@ -13,7 +13,8 @@ use switchyard_scenario::Shared;
 
 /// The number of samples in a whole run, unless they would be further apart than [`INTERVAL_MAX`].
 const SAMPLES: u64 = 120;
-/// The maximum initial interval between samples. When a series reaches twice [`SAMPLES`], every second sample is dropped.
+/// The maximum initial interval between samples. When a series reaches twice [`SAMPLES`], every
+/// second sample is dropped.
 const INTERVAL_MAX: Duration = Duration::from_secs(5);
 /// The number of time series that `sample_trend` records.
 const SERIES_COUNT: usize = 6;

@@ -1,6 +1,11 @@
 //! Rebalancing: shard replicas are copied to the nodes that the partitioner assigns them to.
 //!
-//! A move has three steps. First the shard is copied while its old holders keep serving. Then the ledger replaces an old holder with the new one. Finally the old copy is dropped once no read of it is in progress. So a move never lowers the number of copies, no matter when it is aborted. The members of the layout are the nodes that accept work according to the ledger: a drained node hands its shards over, and those of a node believed to be down are copied from their other holders. Writes during a copy are not modelled.
+//! A move has three steps. First the shard is copied while its old holders keep serving. Then the
+//! ledger replaces an old holder with the new one. Finally the old copy is dropped once no read of
+//! it is in progress. So a move never lowers the number of copies, no matter when it is aborted.
+//! The members of the layout are the nodes that accept work according to the ledger: a drained node
+//! hands its shards over, and those of a node believed to be down are copied from their other
+//! holders. Writes during a copy are not modelled.
 
 use super::state;
 use super::store::ShardStore;
@@ -131,7 +136,9 @@ impl World {
         );
     }
 
-    /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout wants it, and otherwise drops it when that is safe. This also repeats proposals that were lost with their leader.
+    /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout
+    /// wants it, and otherwise drops it when that is safe. This also repeats proposals that were
+    /// lost with their leader.
     fn settle_unmapped(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let unmapped = std::mem::take(&mut store!(self).unmapped);
         if unmapped.is_empty() {
@@ -165,7 +172,8 @@ impl World {
         }
     }
 
-    /// Proposes `to` as a holder of `shard` in place of one that the layout does not want. A vacant slot is replaced first, then a node that is down.
+    /// Proposes `to` as a holder of `shard` in place of one that the layout does not want. A vacant
+    /// slot is replaced first, then a node that is down.
     fn propose_holder(
         &mut self,
         control: ReplicaId,
@@ -237,7 +245,8 @@ impl World {
         nodes.for_each(|node| self.apply_transfer_load(node));
     }
 
-    /// Starts copying `shard` to `to`, if that is still needed. Returns `false` if no source is free.
+    /// Starts copying `shard` to `to`, if that is still needed. Returns `false` if no source is
+    /// free.
     fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
         let store = self.store();
         if store.has(to, shard) || !store.target_replicas(shard).contains(&to) {
@@ -315,7 +324,8 @@ impl World {
         }
     }
 
-    /// Reduces the speed of `node` by the load of its transfers. A speed that an input or a restart has set in the meantime becomes the new base speed.
+    /// Reduces the speed of `node` by the load of its transfers. A speed that an input or a restart
+    /// has set in the meantime becomes the new base speed.
     fn apply_transfer_load(&mut self, node: NodeId) {
         let worker = &self.workers[node.index()];
         let store = store!(self);

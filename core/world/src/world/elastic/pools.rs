@@ -1,6 +1,11 @@
-//! Scale-up of node pools: nodes are ordered for pending work, join after their start-up, and may be reclaimed.
+//! Scale-up of node pools: nodes are ordered for pending work, join after their start-up, and may
+//! be reclaimed.
 //!
-//! Pending work consists of containers for which the scheduler found no node, and tasks that wait at the dispatcher for capacity. Nodes that are starting or still empty count as available, or every iteration would order them again. One pool grows per iteration. The estimate considers resources, selectors, node affinity and taints. Containers that stay pending because of inter-pod rules are handled in a later iteration.
+//! Pending work consists of containers for which the scheduler found no node, and tasks that wait
+//! at the dispatcher for capacity. Nodes that are starting or still empty count as available, or
+//! every iteration would order them again. One pool grows per iteration. The estimate considers
+//! resources, selectors, node affinity and taints. Containers that stay pending because of
+//! inter-pod rules are handled in a later iteration.
 
 use super::state;
 use crate::view::PoolFigures;
@@ -57,7 +62,8 @@ pub(super) struct NodeOrder {
     cause: Option<Seq>,
 }
 
-/// A group of `count` identical pending containers of a service, or of tasks if `service` is `None`.
+/// A group of `count` identical pending containers of a service, or of tasks if `service` is
+/// `None`.
 #[derive(Clone, Copy)]
 pub(super) struct PendingDemand {
     pub service: Option<ServiceId>,
@@ -111,7 +117,8 @@ impl World {
         self.elastic().pools.orders.iter().filter(|order| order.pool == pool).count()
     }
 
-    /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are removed.
+    /// Returns the number of nodes that `pool` may still add. Retiring nodes count until they are
+    /// removed.
     pub(super) fn pool_headroom(&self, pool: usize) -> usize {
         let existing = self.pool_members().filter(|member| member.pool == pool).count()
             + self.starting_count(pool);
@@ -175,7 +182,8 @@ impl World {
         pending
     }
 
-    /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their daemons. Leaves whatever does not fit in `pending`.
+    /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their
+    /// daemons. Leaves whatever does not fit in `pending`.
     pub(super) fn pack(
         &self,
         pool: &Pool,
@@ -205,7 +213,8 @@ impl World {
         packing
     }
 
-    /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing once a run has had [`NODES`] nodes.
+    /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing
+    /// once a run has had [`NODES`] nodes.
     fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
         let ids_left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
         let nodes = nodes.min(self.pool_headroom(pool)).min(ids_left) as u16;

@@ -1,6 +1,11 @@
 //! Scale-down of node pools: a node is drained, and removed once it is empty.
 //!
-//! [`switchyard_policies::scale::unneeded`] decides when a node is unneeded, and a trial run of the scheduler decides whether its containers fit elsewhere. A node stays while a disruption budget allows no eviction from it. Tasks are not moved, but finish where they are. Consolidation follows Karpenter: a node whose containers fit elsewhere is removed however full it is. Otherwise one or several nodes are replaced by a single cheaper node, which joins before they are drained.
+//! [`switchyard_policies::scale::unneeded`] decides when a node is unneeded, and a trial run of the
+//! scheduler decides whether its containers fit elsewhere. A node stays while a disruption budget
+//! allows no eviction from it. Tasks are not moved, but finish where they are. Consolidation
+//! follows Karpenter: a node whose containers fit elsewhere is removed however full it is.
+//! Otherwise one or several nodes are replaced by a single cheaper node, which joins before they
+//! are drained.
 
 use super::pools::{PendingDemand, PoolNode, Retiring, price};
 use super::state;
@@ -90,7 +95,9 @@ impl World {
         }
     }
 
-    /// Finds the cheapest pool in which one node can hold the containers of `set` that fit on no other node. Returns that pool and the nodes of `set`, if the new node costs less than they do together.
+    /// Finds the cheapest pool in which one node can hold the containers of `set` that fit on no
+    /// other node. Returns that pool and the nodes of `set`, if the new node costs less than they
+    /// do together.
     fn replacement(&self, control: ReplicaId, set: &[PoolNode]) -> Option<(usize, Vec<NodeId>)> {
         let pools = &self.elastic().spec.pools;
         let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
@@ -120,7 +127,8 @@ impl World {
         Some((best_pool?, nodes))
     }
 
-    /// Returns whether pool minimums, disruption budgets and shard replication allow removing `set`, while `leaving` other nodes are already retiring.
+    /// Returns whether pool minimums, disruption budgets and shard replication allow removing
+    /// `set`, while `leaving` other nodes are already retiring.
     fn may_leave(&self, set: &[PoolNode], leaving: usize) -> bool {
         let containers = self.ledger().containers();
         let is_protected = |record: &ContainerRecord| {
@@ -186,7 +194,8 @@ impl World {
         )
     }
 
-    /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier reason.
+    /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
+    /// reason.
     pub(super) fn retire(
         &mut self,
         node: NodeId,
@@ -228,7 +237,8 @@ impl World {
         }
     }
 
-    /// Removes the retiring nodes that are drained, and returns those whose drain has timed out to service.
+    /// Removes the retiring nodes that are drained, and returns those whose drain has timed out to
+    /// service.
     pub(super) fn finish_retirements(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for index in 0..self.elastic().pools.members.len() {
             let PoolNode { node, retiring: Some(Retiring { since, reason, cause }), .. } =

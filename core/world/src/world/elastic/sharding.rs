@@ -1,11 +1,13 @@
-//! The current state of individual shards, for visualisation. A `View` has only their aggregate metrics, because there may be very many shards.
+//! The current state of individual shards, for visualisation. A `View` has only their aggregate
+//! metrics, because there may be very many shards.
 
 use super::store::ShardStore;
 use crate::world::World;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::partition::Layout;
 
-/// A read-only view of the shards: their target nodes, their actual copies, and the transfers in progress.
+/// A read-only view of the shards: their target nodes, their actual copies, and the transfers in
+/// progress.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Sharding<'a>(&'a ShardStore);

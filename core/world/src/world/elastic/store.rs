@@ -1,6 +1,9 @@
 //! The shard replicas that nodes actually hold, and the reads that are routed to them.
 //!
-//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends the read back, which happens only if it has restarted without its data and the ledger has not recorded that yet. A shard whose last copy is gone is recreated without its content, and every read of it fails.
+//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends
+//! the read back, which happens only if it has restarted without its data and the ledger has not
+//! recorded that yet. A shard whose last copy is gone is recreated without its content, and every
+//! read of it fails.
 
 use super::migration::Transfers;
 use super::state;
@@ -50,14 +53,16 @@ pub(super) struct ShardStore {
     pub shards_by_node: Vec<Shards>,
     /// The transfers, indexed by node.
     pub transfers: Vec<Transfers>,
-    /// The number of copies, indexed by shard. Invariant: equal to the number of sets in `shards_by_node` that contain the shard.
+    /// The number of copies, indexed by shard. Invariant: equal to the number of sets in
+    /// `shards_by_node` that contain the shard.
     pub copy_counts: Vec<u16>,
     pub lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
     /// Holders that have sent a read of a shard back since the last round.
     pub misdirected_reads: Vec<(u32, NodeId)>,
-    /// Whether moves must be replanned because copies may be missing, although the members are unchanged.
+    /// Whether moves must be replanned because copies may be missing, although the members are
+    /// unchanged.
     pub must_plan: bool,
     /// The event of the last plan.
     pub plan_event: Option<Seq>,
@@ -98,7 +103,8 @@ impl ShardStore {
         self.layout.holders(shard, self.spec.replicas.into())
     }
 
-    /// Returns whether enough members for full replication would remain after removing `nodes` of them.
+    /// Returns whether enough members for full replication would remain after removing `nodes` of
+    /// them.
     pub fn can_spare(&self, nodes: usize) -> bool {
         self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
     }
@@ -206,7 +212,8 @@ impl World {
         )
     }
 
-    /// Looks up the shard of a task that `node` is about to run, and counts failed and misdirected reads.
+    /// Looks up the shard of a task that `node` is about to run, and counts failed and misdirected
+    /// reads.
     #[inline(never)]
     pub(in crate::world) fn read_shard(
         &mut self,

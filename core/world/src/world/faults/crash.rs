@@ -10,7 +10,8 @@ use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHERS, Slow};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
-    /// Checks whether an `input` about the control plane or the network would be accepted. Returns `None` for any other input.
+    /// Checks whether an `input` about the control plane or the network would be accepted. Returns
+    /// `None` for any other input.
     pub(in crate::world) fn check_outage_input(&self, input: &Input) -> Option<Result<(), String>> {
         let replica = |name: &str| {
             self.control_by_name(name)
@@ -67,7 +68,8 @@ impl World {
         }
     }
 
-    /// Handles an `input` about the control plane or the network. Returns `false` for any other input.
+    /// Handles an `input` about the control plane or the network. Returns `false` for any other
+    /// input.
     pub(in crate::world) fn on_outage_input(
         &mut self,
         input: &Input,
@@ -229,12 +231,14 @@ impl World {
         }
     }
 
-    /// Returns whether `name` is the keyword `role` for control nodes, rather than the name of a worker.
+    /// Returns whether `name` is the keyword `role` for control nodes, rather than the name of a
+    /// worker.
     fn is_role(&self, name: &str, role: &str) -> bool {
         name == role && self.replicated_plane.is_some() && self.node_by_name(name).is_err()
     }
 
-    /// Returns the control node that `name` refers to, either directly or by its role as leader or follower.
+    /// Returns the control node that `name` refers to, either directly or by its role as leader or
+    /// follower.
     pub(in crate::world) fn control_by_name(&self, name: &str) -> Option<ReplicaId> {
         if name == LEADER {
             return self.leader();

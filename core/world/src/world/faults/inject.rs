@@ -1,5 +1,5 @@
-//! Fine-grained fault injection: messages in flight, singly or by link; timers, clocks, disks and reads of a replicated
-//! control plane.
+//! Fine-grained fault injection: messages in flight, singly or by link; timers, clocks, disks and
+//! reads of a replicated control plane.
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::node::Replica;
@@ -255,7 +255,8 @@ impl World {
             .collect()
     }
 
-    /// Reschedules every pending election timer to the time that `due` returns for its index among those timers.
+    /// Reschedules every pending election timer to the time that `due` returns for its index among
+    /// those timers.
     fn set_election_timers(&mut self, due: impl Fn(&Self, usize) -> Time) -> bool {
         for (index, (control, _)) in self.election_timers().into_iter().enumerate() {
             let due = due(self, index).max(self.now);

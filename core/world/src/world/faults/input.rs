@@ -20,14 +20,16 @@ pub const NODES_MAX: usize = 10_000;
 /// The maximum number of tasks that one input may submit.
 pub const SUBMIT_MAX: u32 = 10_000;
 
-/// The number of evenly spaced offsets within the heartbeat interval at which new workers send their first heartbeat.
+/// The number of evenly spaced offsets within the heartbeat interval at which new workers send
+/// their first heartbeat.
 const HEARTBEAT_PHASES: u16 = 16;
 
 /// The longest delay before the first heartbeat of a worker that has restarted or resumed.
 const RESUME_HEARTBEAT_DELAY: Duration = Duration::from_millis(1);
 
 impl World {
-    /// Applies `input`, or ignores it if it is no longer valid. `cause` is the event of the alarm or rule that triggered it.
+    /// Applies `input`, or ignores it if it is no longer valid. `cause` is the event of the alarm
+    /// or rule that triggered it.
     pub(in crate::world) fn on_input(
         &mut self,
         input: &Input,
@@ -37,7 +39,8 @@ impl World {
         let _ = self.try_input(input, cause, sink);
     }
 
-    /// Applies `input`, or returns the reason for refusing it. An input with a selector is refused only if it is refused for every selected node.
+    /// Applies `input`, or returns the reason for refusing it. An input with a selector is refused
+    /// only if it is refused for every selected node.
     pub(super) fn try_input(
         &mut self,
         input: &Input,
@@ -238,7 +241,8 @@ impl World {
             .map_err(|_| format!("there is no node {name:?}"))
     }
 
-    /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be inserted.
+    /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be
+    /// inserted.
     fn index_by_name(&self, name: &str) -> Result<usize, usize> {
         self.workers_by_name
             .binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
@@ -250,7 +254,8 @@ impl World {
         }
     }
 
-    /// Creates a worker and adds it to the cluster. `copy` is its index among the `spec.count` nodes of `spec`.
+    /// Creates a worker and adds it to the cluster. `copy` is its index among the `spec.count`
+    /// nodes of `spec`.
     pub(in crate::world) fn add_worker(
         &mut self,
         spec: &NodeSpec,
@@ -280,7 +285,8 @@ impl World {
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes.push(ReportOutbox::default());
         } else {
-            // Joining emits no event, so apply the command directly instead of going through `propose` and all its side effects.
+            // Joining emits no event, so apply the command directly instead of going through
+            // `propose` and all its side effects.
             self.control_nodes[0].ledger.apply(&Command::Join { node, boot: 1 });
             self.add_node(ReplicaId(0), node);
         }
@@ -334,7 +340,8 @@ impl World {
         self.request_scheduling(node);
     }
 
-    /// Schedules a worker's first heartbeat, staggered so that workers created together do not all send at once.
+    /// Schedules a worker's first heartbeat, staggered so that workers created together do not all
+    /// send at once.
     pub(in crate::world) fn schedule_first_heartbeat(&mut self, node: NodeId) {
         if let Some(heartbeat) = self.active_policies.heartbeat {
             self.arm_heartbeat(
@@ -391,7 +398,8 @@ impl World {
     }
 }
 
-/// Returns the name of the node with index `copy` in `spec`, or `None` if the node is named after its ID.
+/// Returns the name of the node with index `copy` in `spec`, or `None` if the node is named after
+/// its ID.
 fn node_name(spec: &NodeSpec, copy: u16) -> Option<String> {
     let name = spec.name.as_ref()?;
     Some(if spec.count == 1 { name.clone() } else { format!("{name}{}", copy + 1) })

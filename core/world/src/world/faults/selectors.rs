@@ -1,4 +1,5 @@
-//! Selectors in inputs: the input applies to each selected worker in the order in which they joined, and then to control nodes.
+//! Selectors in inputs: the input applies to each selected worker in the order in which they
+//! joined, and then to control nodes.
 
 use crate::world::World;
 use crate::world::control::node::Replica;
@@ -15,7 +16,8 @@ impl World {
         }
     }
 
-    /// Expands an input with a selector into inputs that name individual nodes. Returns an error if a selector matches no node in service.
+    /// Expands an input with a selector into inputs that name individual nodes. Returns an error if
+    /// a selector matches no node in service.
     #[inline(never)]
     pub(super) fn expand_selector(&self, input: &Input) -> Result<Vec<Input>, String> {
         if let Input::Partition(groups) = input {
@@ -40,7 +42,8 @@ impl World {
         Ok(self.names(&text, input)?.into_iter().filter_map(for_node).collect())
     }
 
-    /// Checks an input with a selector, which is accepted if it is valid for at least one node: a zone can crash although one of its nodes is already down.
+    /// Checks an input with a selector, which is accepted if it is valid for at least one node: a
+    /// zone can crash although one of its nodes is already down.
     #[inline(never)]
     pub(super) fn check_selected(&self, input: &Input) -> Result<(), String> {
         let mut verdict = Ok(());
@@ -53,7 +56,8 @@ impl World {
         verdict
     }
 
-    /// Parses `text` as a selector. Returns `None` for the name of a worker, and for a plain name that selects nothing.
+    /// Parses `text` as a selector. Returns `None` for the name of a worker, and for a plain name
+    /// that selects nothing.
     fn selector<'a>(&self, text: &'a str) -> Option<Selector<'a>> {
         let selector = Selector::parse(text).filter(|_| self.node_by_name(text).is_err())?;
         let is_known = matches!(selector, Selector::Label(..))
@@ -64,7 +68,8 @@ impl World {
         is_known.then_some(selector)
     }
 
-    /// Returns the names of the workers in service that `text` selects. The name of a worker is not a selector.
+    /// Returns the names of the workers in service that `text` selects. The name of a worker is not
+    /// a selector.
     pub(in crate::world) fn selected_workers(&self, text: &str) -> impl Iterator<Item = String> {
         self.selector(text).into_iter().flat_map(move |selector| {
             self.workers
@@ -88,7 +93,8 @@ impl World {
             .map(|replica| replica.name.to_string())
     }
 
-    /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a selector is returned as it is.
+    /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a
+    /// selector is returned as it is.
     fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
         let controls = self.selected_controls(selector).filter(|_| input.applies_to_any_node());

@@ -1,4 +1,5 @@
-//! The steps of the scenario's script that could not be taken at their time, such as the restart of a node that is up.
+//! The steps of the scenario's script that could not be taken at their time, such as the restart of
+//! a node that is up.
 
 use crate::world::World;
 use switchyard_scenario::Note;
@@ -9,7 +10,8 @@ const NOTES_MAX: usize = 20;
 
 #[derive(Clone, Default)]
 pub(in crate::world) struct SkippedSteps {
-    /// The length of the scenario's script. Random faults and a user's inputs follow it, and get no note.
+    /// The length of the scenario's script. Random faults and a user's inputs follow it, and get no
+    /// note.
     steps: usize,
     notes: Vec<Note>,
 }
@@ -26,7 +28,8 @@ impl World {
         &self.skipped_steps.notes
     }
 
-    /// Returns all notes of the run: the given `notes` about the input, followed by those about skipped steps.
+    /// Returns all notes of the run: the given `notes` about the input, followed by those about
+    /// skipped steps.
     #[doc(hidden)]
     pub fn notes_after(&self, mut notes: Vec<Note>) -> Vec<Note> {
         notes.extend_from_slice(&self.skipped_steps.notes);

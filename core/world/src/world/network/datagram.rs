@@ -1,8 +1,13 @@
 //! Messages between control nodes: datagrams.
 //!
-//! Datagrams cross the same network as all other messages, with its latency and loss, but they are not retransmitted and may be reordered: the consensus protocol handles both. They use a separate random stream, so that traffic between control nodes does not change any other random draw. When too many are in flight on one link, a new one is dropped at once.
+//! Datagrams cross the same network as all other messages, with its latency and loss, but they are
+//! not retransmitted and may be reordered: the consensus protocol handles both. They use a separate
+//! random stream, so that traffic between control nodes does not change any other random draw. When
+//! too many are in flight on one link, a new one is dropped at once.
 //!
-//! A protocol that requires ordered links gets connections instead: no message is reordered or duplicated, and one that is lost at random arrives [`RESEND_DELAY`] later. A cut link or a crash still loses messages, as a broken connection does.
+//! A protocol that requires ordered links gets connections instead: no message is reordered or
+//! duplicated, and one that is lost at random arrives [`RESEND_DELAY`] later. A cut link or a crash
+//! still loses messages, as a broken connection does.
 
 use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
@@ -21,7 +26,8 @@ use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site}
 /// Extra delay of a lost message on an ordered link.
 const RESEND_DELAY: Duration = Duration::from_millis(40);
 
-/// Maximum number of messages in flight on an ordered link. Further messages are dropped, as if the connection had broken.
+/// Maximum number of messages in flight on an ordered link. Further messages are dropped, as if the
+/// connection had broken.
 const CONNECTION_MESSAGES_MAX: u32 = 65_536;
 
 /// The payload of a packet between two control nodes.
@@ -40,7 +46,8 @@ impl PacketContent {
         }
     }
 
-    /// Returns whether the message grants or refuses a request, or `None` if it is not such an answer.
+    /// Returns whether the message grants or refuses a request, or `None` if it is not such an
+    /// answer.
     pub fn grants(&self) -> Option<bool> {
         if let Self::Protocol(message) = self { message.grants() } else { None }
     }
@@ -92,7 +99,8 @@ struct Route {
 }
 
 impl World {
-    /// Sends a packet between two control nodes. The function is inlined because callers know the protocol, which lets the compiler remove most of [`PacketContent::kind`].
+    /// Sends a packet between two control nodes. The function is inlined because callers know the
+    /// protocol, which lets the compiler remove most of [`PacketContent::kind`].
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_packet(
         &mut self,
@@ -165,7 +173,8 @@ impl World {
         }
     }
 
-    /// Counts one more packet in flight on link `link_index`, schedules its arrival, and returns the slot for it.
+    /// Counts one more packet in flight on link `link_index`, schedules its arrival, and returns
+    /// the slot for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn schedule_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
         let slots = &mut self.replicated_plane.as_mut()?.packets.slots;
@@ -175,7 +184,8 @@ impl World {
         Some(vacancy)
     }
 
-    /// Draws a packet's latency, loss and duplication. Returns `None` if the receiver does not exist.
+    /// Draws a packet's latency, loss and duplication. Returns `None` if the receiver does not
+    /// exist.
     #[inline]
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
         self.control_nodes.get(to.index())?;
@@ -230,7 +240,8 @@ impl World {
             || self.network.in_flight().any(is_match)
     }
 
-    /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or delivers it now.
+    /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or
+    /// delivers it now.
     pub(in crate::world) fn intercept_packet(&mut self, sent_seq: Seq, input: &Input) {
         let Some(plane) = &mut self.replicated_plane else { return };
         let Some((slot, packet)) =
@@ -252,7 +263,8 @@ impl World {
         }
     }
 
-    /// Returns whether node `control` would accept `content`. A node under repair accepts only repair messages.
+    /// Returns whether node `control` would accept `content`. A node under repair accepts only
+    /// repair messages.
     #[inline]
     pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
         let replica = self.control_nodes[control.index()].replica.as_ref();

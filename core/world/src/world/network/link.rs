@@ -1,6 +1,7 @@
 //! Links: the latency, loss and partitions between each pair of sites (network endpoints).
 //!
-//! Messages between two sites keep their order, as on a connection; see the `stream` module. Control nodes exchange datagrams instead; see the `datagram` module.
+//! Messages between two sites keep their order, as on a connection; see the `stream` module.
+//! Control nodes exchange datagrams instead; see the `datagram` module.
 
 use crate::world::network::link_table::{LinkKey, LinkTable};
 use crate::world::network::message::MessageBody;
@@ -15,7 +16,10 @@ use switchyard_trace::trace::{DropReason, Site};
 /// Default message latency between all sites when the control plane is replicated.
 pub const LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
 
-/// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are dropped at once. All other messages are bounded by the number of tasks. The gateway's links hold more as long as they deliver.
+/// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender
+/// repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are
+/// dropped at once. All other messages are bounded by the number of tasks. The gateway's links hold
+/// more as long as they deliver.
 pub(in crate::world) const LINK_MESSAGES_MAX: u32 = 1_024;
 
 /// A message with its addresses and the event that led to it.
@@ -45,7 +49,8 @@ pub(in crate::world) struct InFlight {
     pub drop_reason: Option<DropReason>,
     /// Whether the message was lost and has not been retransmitted yet.
     pub awaits_resend: bool,
-    /// Whether the message's timer counts as housekeeping, meaning that it causes no progress by itself.
+    /// Whether the message's timer counts as housekeeping, meaning that it causes no progress by
+    /// itself.
     pub is_housekeeping: bool,
 }
 
@@ -56,10 +61,12 @@ pub(in crate::world) struct Link {
     pub due: Time,
     /// Number of messages in flight.
     pub in_flight_count: u32,
-    /// Cached result of [`Network::is_cut`]. The next two fields cache [`Network::is_dead`] and [`Network::impairment`], because every message needs all three.
+    /// Cached result of [`Network::is_cut`]. The next two fields cache [`Network::is_dead`] and
+    /// [`Network::impairment`], because every message needs all three.
     pub is_cut: bool,
     pub is_dead: bool,
-    /// The link's impairment. It is boxed, since few links have one and there are 2 or more links for each worker.
+    /// The link's impairment. It is boxed, since few links have one and there are 2 or more links
+    /// for each worker.
     pub impaired: Option<Box<LinkImpairment>>,
 }
 
@@ -80,7 +87,8 @@ pub(in crate::world) struct Network {
     pub mean_latency: Duration,
     loss: f64,
     pub rng: Rng,
-    /// Seed of the common random numbers used to compare protocols. If set, a message's random draws depend only on its link and the millisecond in which it is sent.
+    /// Seed of the common random numbers used to compare protocols. If set, a message's random
+    /// draws depend only on its link and the millisecond in which it is sent.
     pub common_seed: Option<u64>,
     /// A separate random stream for impaired links, so that impairments change no other draw.
     pub impairment_rng: Rng,
@@ -97,7 +105,8 @@ pub(in crate::world) struct Network {
 }
 
 impl Network {
-    /// Creates the network. If the control plane is `replicated`, messages are never delivered instantly.
+    /// Creates the network. If the control plane is `replicated`, messages are never delivered
+    /// instantly.
     pub fn new(network: &scenario::Network, replicated: bool, seed: u64) -> Result<Self, String> {
         let has_effect = replicated
             || network.latency.is_some()
@@ -217,7 +226,8 @@ impl Network {
         self.common_seed.map(|seed| Rng::at(seed, [key.stream(), now.0 / 1_000]))
     }
 
-    /// Draws a message's transit time. This is the message's first draw from the network's random stream.
+    /// Draws a message's transit time. This is the message's first draw from the network's random
+    /// stream.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn draw_transit(&mut self, key: LinkKey, now: Time) -> Duration {
         if let Some(mut rng) = self.common_rng(key, now) {
@@ -301,7 +311,8 @@ impl Network {
         link.impaired = impaired;
     }
 
-    /// Removes all cuts and impairments. Returns the number of timers that no longer count as housekeeping.
+    /// Removes all cuts and impairments. Returns the number of timers that no longer count as
+    /// housekeeping.
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
         self.impaired.clear();

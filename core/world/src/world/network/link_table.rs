@@ -1,7 +1,8 @@
 //! A table from a sender and a receiver to the index of their link.
 //!
-//! One end of a link is a hub: the gateway or a control node. A hub has a row for each direction and kind of site, with 4 bytes for
-//! each site: 40 kB for 10,000 workers, and no key is hashed or stored.
+//! One end of a link is a hub: the gateway or a control node. A hub has a row for each direction
+//! and kind of site, with 4 bytes for each site: 40 kB for 10,000 workers, and no key is hashed or
+//! stored.
 
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;
@@ -11,10 +12,12 @@ const VACANT: u32 = u32::MAX;
 /// The bit that is set in a row number if the row's links lead to the hub.
 const INBOUND: u32 = 1 << 4;
 
-/// A sender and a receiver, encoded as a position in the table. Create the key where the kinds of both sites are known at compile time; elsewhere it costs a `match` on each.
+/// A sender and a receiver, encoded as a position in the table. Create the key where the kinds of
+/// both sites are known at compile time; elsewhere it costs a `match` on each.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct LinkKey {
-    /// Bit fields, from highest to lowest: the hub's ID, [`INBOUND`], the hub's kind, the other end's kind.
+    /// Bit fields, from highest to lowest: the hub's ID, [`INBOUND`], the hub's kind, the other
+    /// end's kind.
     row: u32,
     /// The other end's id.
     column: u32,
@@ -40,7 +43,8 @@ impl LinkKey {
         })
     }
 
-    /// Returns the number that identifies the link's random streams. Simulation results depend on it.
+    /// Returns the number that identifies the link's random streams. Simulation results depend on
+    /// it.
     pub fn stream(self) -> u64 {
         self.ends()
             .into_iter()

@@ -16,7 +16,8 @@ pub(in crate::world) enum MessageBody {
     Reply {
         task: TaskId,
     },
-    /// An order to run a task. It carries the task and the term of the leader that assigns it, which is 0 with the control plane `none`.
+    /// An order to run a task. It carries the task and the term of the leader that assigns it,
+    /// which is 0 with the control plane `none`.
     Order {
         term: u32,
         item: Item,
@@ -29,7 +30,8 @@ pub(in crate::world) enum MessageBody {
     Report {
         task: TaskId,
         attempt: u32,
-        /// Whether the result differs from what the task computed. Only the simulator knows this, not the simulated nodes.
+        /// Whether the result differs from what the task computed. Only the simulator knows this,
+        /// not the simulated nodes.
         corrupted: bool,
     },
     Returned {
@@ -100,7 +102,8 @@ pub(in crate::world) enum MessageBody {
         /// Whether the leader resumes serving after an interruption in which it missed messages.
         is_renewal: bool,
     },
-    /// Notice that the sender is not the leader, with the leader that it knows of and the command that it was asked to record.
+    /// Notice that the sender is not the leader, with the leader that it knows of and the command
+    /// that it was asked to record.
     Redirect {
         leader: Option<ReplicaId>,
         about: Option<Command>,
@@ -153,7 +156,8 @@ impl MessageBody {
         }
     }
 
-    /// Returns whether the message grants or refuses a request, or `None` if it is not such an answer.
+    /// Returns whether the message grants or refuses a request, or `None` if it is not such an
+    /// answer.
     pub fn grants(&self) -> Option<bool> {
         match self {
             Self::Recorded { .. } | Self::Ack { .. } | Self::Welcome { .. } => Some(true),
@@ -162,7 +166,8 @@ impl MessageBody {
         }
     }
 
-    /// Returns whether the sender repeats this message by itself, so that the network may drop it without retransmission.
+    /// Returns whether the sender repeats this message by itself, so that the network may drop it
+    /// without retransmission.
     pub fn is_resent(&self, replicated: bool) -> bool {
         match self {
             Self::Heartbeat { .. } => true,

@@ -29,7 +29,8 @@ impl World {
         }
     }
 
-    /// Returns the directed links between the sites named `from` and `to`. One of the names may be the wildcard [`ALL`].
+    /// Returns the directed links between the sites named `from` and `to`. One of the names may be
+    /// the wildcard [`ALL`].
     pub(in crate::world) fn links_between(
         &self,
         from: &str,

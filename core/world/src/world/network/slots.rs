@@ -1,12 +1,15 @@
-//! A slab that stores messages in transit under small indices, by which the event queue refers to them.
+//! A slab that stores messages in transit under small indices, by which the event queue refers to
+//! them.
 //!
-//! Unlike in the `slab` crate, a value is built directly in its slot. Messages are large, so each move would call `memcpy`.
+//! Unlike in the `slab` crate, a value is built directly in its slot. Messages are large, so each
+//! move would call `memcpy`.
 
 /// A slab of values indexed by slot number. The most recently freed slot is reused first.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Slots<T> {
     slots: Vec<Slot<T>>,
-    /// Head of the free list. The list ends with `slots.len()`, the first slot that does not exist yet.
+    /// Head of the free list. The list ends with `slots.len()`, the first slot that does not exist
+    /// yet.
     free: u32,
 }
 
@@ -35,7 +38,8 @@ impl<T> VacantSlot<'_, T> {
 impl<T> Slots<T> {
     pub const EMPTY: Self = Self { slots: Vec::new(), free: 0 };
 
-    /// Reserves a slot. A value that is built after this call is written into the slot without a copy.
+    /// Reserves a slot. A value that is built after this call is written into the slot without a
+    /// copy.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn vacant_slot(&mut self) -> VacantSlot<'_, T> {
         let slot = self.free;

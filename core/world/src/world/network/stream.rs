@@ -1,8 +1,13 @@
 //! Reliable streams: the delivery of messages from one site to another.
 //!
-//! A lost message is retransmitted after [`RETRY`], and later messages wait for it, as on a connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is delivered as soon as it is sent, before its sender does anything else, and emits no event. Sending must therefore be the sender's last step.
+//! A lost message is retransmitted after [`RETRY`], and later messages wait for it, as on a
+//! connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is
+//! delivered as soon as it is sent, before its sender does anything else, and emits no event.
+//! Sending must therefore be the sender's last step.
 //!
-//! An impaired link loses, delays and duplicates messages. The connection drops duplicates, so only a heartbeat can arrive twice. The user may drop, hold or deliver any message. A dropped message counts as lost, and later messages overtake both dropped and held ones.
+//! An impaired link loses, delays and duplicates messages. The connection drops duplicates, so only
+//! a heartbeat can arrive twice. The user may drop, hold or deliver any message. A dropped message
+//! counts as lost, and later messages overtake both dropped and held ones.
 
 use crate::world::clients::gateway::WINDOW;
 use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link};
@@ -36,7 +41,8 @@ struct Impairment {
 }
 
 impl World {
-    /// Sends a message. The function is inlined because callers know the receiver, which lets the compiler remove most of the routing.
+    /// Sends a message. The function is inlined because callers know the receiver, which lets the
+    /// compiler remove most of the routing.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send(
         &mut self,
@@ -81,7 +87,8 @@ impl World {
         {
             return self.drop_for_overflow(envelope, arrives, sink);
         }
-        // Messages that are due at the same time arrive in order of transmission, so a later message would overtake a retransmitted one. The extra microsecond prevents that.
+        // Messages that are due at the same time arrive in order of transmission, so a later
+        // message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
         let due = arrival_of(soonest, arrives, drops_before_delivery);
         let is_housekeeping = body.is_heartbeat() || is_dead;
@@ -142,7 +149,9 @@ impl World {
         }
     }
 
-    /// Returns whether the link leads to or from the gateway and accepts a message beyond `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the repeats that a slow round trip causes.
+    /// Returns whether the link leads to or from the gateway and accepts a message beyond
+    /// `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the
+    /// repeats that a slow round trip causes.
     #[cold]
     fn gateway_link_has_capacity(
         &self,
@@ -155,7 +164,8 @@ impl World {
             && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
     }
 
-    /// Schedules a copy of the message in `slot` to arrive `delay` after it. The copy is dropped on arrival unless it is a heartbeat.
+    /// Schedules a copy of the message in `slot` to arrive `delay` after it. The copy is dropped on
+    /// arrival unless it is a heartbeat.
     #[cold]
     fn duplicate(&mut self, slot: u32, delay: Duration) {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
@@ -255,7 +265,8 @@ impl World {
         flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
         flight.awaits_resend = true;
         flight.is_housekeeping = link.is_dead;
-        // Stop retransmitting on a permanently dead link, except for a control node's message: `on_resend` must still remove that once its sender is down.
+        // Stop retransmitting on a permanently dead link, except for a control node's message:
+        // `on_resend` must still remove that once its sender is down.
         if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
             flight.is_housekeeping = false;
             return;
@@ -264,8 +275,9 @@ impl World {
         self.event_queue.push_in(Lane::Retransmission, self.now + RETRY, Timer::Resend(slot));
     }
 
-    /// Leaves out retransmissions over links that deliver nothing and that no later step of the script changes. The run has fewer
-    /// steps and events, and the same outcome, as long as no alarm and no caller heals the network.
+    /// Leaves out retransmissions over links that deliver nothing and that no later step of the
+    /// script changes. The run has fewer steps and events, and the same outcome, as long as no
+    /// alarm and no caller heals the network.
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
         let link_changes = self
@@ -280,7 +292,8 @@ impl World {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let from = flight.envelope.from;
-        // A control node that is down does not retransmit. The next leader sends whatever is still needed.
+        // A control node that is down does not retransmit. The next leader sends whatever is still
+        // needed.
         if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
             self.network.remove_message(slot);
             return;
@@ -300,7 +313,8 @@ impl World {
         self.schedule_message(slot, due, is_housekeeping);
     }
 
-    /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or delivers it now. Returns `false` if no stream carries that message.
+    /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or
+    /// delivers it now. Returns `false` if no stream carries that message.
     pub(in crate::world) fn intercept_message(&mut self, sent_seq: Seq, input: &Input) -> bool {
         let Some((slot, flight)) = self.network.find(sent_seq) else { return false };
         if let Input::Drop(_) = input {
@@ -319,7 +333,8 @@ impl World {
         true
     }
 
-    /// Delivers a message under the unreplicated control plane `none`, the only one that allows instant delivery.
+    /// Delivers a message under the unreplicated control plane `none`, the only one that allows
+    /// instant delivery.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
@@ -414,7 +429,8 @@ impl World {
     }
 }
 
-/// Returns the time at which a transmission is due. One that will be lost does not wait for earlier messages.
+/// Returns the time at which a transmission is due. One that will be lost does not wait for earlier
+/// messages.
 fn arrival_of(soonest: Time, arrives: Time, losses: u8) -> Time {
     if losses > 0 { soonest } else { arrives.max(soonest) }
 }

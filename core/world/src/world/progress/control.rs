@@ -22,7 +22,8 @@ impl World {
             .collect()
     }
 
-    /// Returns whether a full disk stops a replica. With a log in memory, that happens only once the replica writes.
+    /// Returns whether a full disk stops a replica. With a log in memory, that happens only once
+    /// the replica writes.
     fn is_blocked_by_disk(&self, replica: &Replica) -> bool {
         let is_volatile = self
             .replicated_plane
@@ -41,7 +42,8 @@ impl World {
         quorum::is_quorum(&members, reached) && !quorum::is_quorum(&members, heard)
     }
 
-    /// Updates whether the control plane has a leader and can commit. Call it after anything that can change the leader or the nodes that the leader reaches.
+    /// Updates whether the control plane has a leader and can commit. Call it after anything that
+    /// can change the leader or the nodes that the leader reaches.
     pub(in crate::world) fn update_availability(&mut self) {
         let Some(plane) = &self.replicated_plane else { return };
         let leaders = self.replicas_matching(&|id, replica| {
@@ -78,7 +80,8 @@ impl World {
         self.replicated_plane.iter_mut().for_each(|plane| plane.recovering = recovering);
     }
 
-    /// Returns the reason why nothing can be committed until a node comes back, if that is the case.
+    /// Returns the reason why nothing can be committed until a node comes back, if that is the
+    /// case.
     pub(super) fn lost_quorum(&self) -> Option<Cause> {
         let plane = self.replicated_plane.as_ref().filter(|_| !self.counts.can_commit.is_on())?;
         let processes =
@@ -106,7 +109,8 @@ impl World {
             !self.replicas_matching(&|_, replica| predicate(replica)).is_empty()
         };
         let can_commit = self.counts.can_commit.is_on();
-        // Elections end only where a round trip with its writes is much shorter than the timeouts (Raft, section 5.6).
+        // Elections end only where a round trip with its writes is much shorter than the timeouts
+        // (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
             let write_time = replica
                 .held_effects

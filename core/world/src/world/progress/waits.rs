@@ -18,7 +18,8 @@ pub(super) enum Wait {
     Blocked(Cause, Time),
     /// The task could have been dispatched since the given time, and no worker is busy.
     Dispatch(Time),
-    /// Another step has been due since the given time. The cause applies if the wait lasts too long.
+    /// Another step has been due since the given time. The cause applies if the wait lasts too
+    /// long.
     Due(Cause, Time),
 }
 
@@ -52,7 +53,8 @@ pub(super) struct LivenessSurvey<'a> {
     pub has_false_alarm: bool,
     lost_quorum: Option<Cause>,
     gang_obstacle: Option<Cause>,
-    /// The last result of [`World::placing_obstacle`] over all workers, cached for tasks of the same class and demand.
+    /// The last result of [`World::placing_obstacle`] over all workers, cached for tasks of the
+    /// same class and demand.
     cached_obstacle: Option<((ClassId, Resources), Option<Cause>)>,
 }
 
@@ -171,13 +173,15 @@ impl<'a> LivenessSurvey<'a> {
         }
     }
 
-    /// Returns the wait of a task whose next step needs a log entry: blocked if the quorum is lost, or else `otherwise`.
+    /// Returns the wait of a task whose next step needs a log entry: blocked if the quorum is lost,
+    /// or else `otherwise`.
     fn wait_for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
         let since = self.world.counts.can_commit.changed_at().max(task.arrival);
         self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
     }
 
-    /// Returns the wait of a task behind workers that await downstream calls. A call may be in transit or backing off, so the workers count as permanently held only after a while.
+    /// Returns the wait of a task behind workers that await downstream calls. A call may be in
+    /// transit or backing off, so the workers count as permanently held only after a while.
     fn wait_behind_calls(&self, since: Time) -> Wait {
         let is_stuck =
             !self.is_busy && (self.world.can_stop() || self.world.now.since(since) > SLACK);
@@ -268,7 +272,9 @@ impl World {
         self.last_completion.max(self.counts.last_return_at)
     }
 
-    /// Returns the reason why none of `candidates` can take `task`, or `None` if one can. It uses the workers' actual health, so that a false suspicion by the dispatcher does not excuse a stall.
+    /// Returns the reason why none of `candidates` can take `task`, or `None` if one can. It uses
+    /// the workers' actual health, so that a false suspicion by the dispatcher does not excuse a
+    /// stall.
     fn placing_obstacle(
         &self,
         task: TaskId,
@@ -297,7 +303,8 @@ impl World {
         Some(cause)
     }
 
-    /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early binding needs the whole demand in addition to the containers, even under processor sharing.
+    /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early
+    /// binding needs the whole demand in addition to the containers, even under processor sharing.
     fn dispatcher_sees_capacity(&self, node: NodeId, demand: &Resources) -> bool {
         let state =
             self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));

@@ -1,4 +1,5 @@
-//! Alerts: each rule is evaluated [`EVALUATIONS`] times per window, fires when it has held for long enough, and then runs its steps.
+//! Alerts: each rule is evaluated [`EVALUATIONS`] times per window, fires when it has held for long
+//! enough, and then runs its steps.
 
 use super::client_metrics::Counters;
 use super::inputs::Action;
@@ -27,7 +28,8 @@ pub(super) struct Alarm {
 }
 
 impl Alarm {
-    /// Returns the ratio of the increases of two counters over the last `evaluations` evaluations. `read` selects the numerator and the denominator.
+    /// Returns the ratio of the increases of two counters over the last `evaluations` evaluations.
+    /// `read` selects the numerator and the denominator.
     fn quotient(&self, evaluations: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
         let [[new_numerator, new_denominator], [old_numerator, old_denominator]] =
             [0, evaluations.min(self.history.len() - 1)].map(|age| read(&self.history[age]));

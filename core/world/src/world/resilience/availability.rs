@@ -8,7 +8,10 @@ use switchyard_base::clock::Duration;
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 impl RedundantUnits {
-    /// Returns the expected fraction of time that the service is down with `spares` spare units. The Markov chain is exact. Takeovers and failures of whole domains are added as if they never overlapped. Spares beyond the existing ones are assumed to be in the domains of the first units.
+    /// Returns the expected fraction of time that the service is down with `spares` spare units.
+    /// The Markov chain is exact. Takeovers and failures of whole domains are added as if they
+    /// never overlapped. Spares beyond the existing ones are assumed to be in the domains of the
+    /// first units.
     fn unavailability(&self, spares: u32) -> f64 {
         let spec = &self.spec;
         let takeover = self.spare.takeover.0 as f64;

@@ -1,7 +1,9 @@
-//! Counts the open requests that lower the success rate: the stalled ones, and the backlog of an overloaded system.
+//! Counts the open requests that lower the success rate: the stalled ones, and the backlog of an
+//! overloaded system.
 //!
-//! A healthy system always has some requests in flight, and they have not failed. An overloaded system whose clients have
-//! no timeout fails nothing either, but its queues grow without bound. The length of the queues tells the two apart.
+//! A healthy system always has some requests in flight, and they have not failed. An overloaded
+//! system whose clients have no timeout fails nothing either, but its queues grow without bound.
+//! The length of the queues tells the two apart.
 
 use super::Resilience;
 use super::requests::{AttemptStage, Request};
@@ -11,10 +13,11 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{RequestId, TaskId};
 
 impl World {
-    /// Returns the number of open outermost requests, begun after the warm-up, that count as not answered.
+    /// Returns the number of open outermost requests, begun after the warm-up, that count as not
+    /// answered.
     ///
-    /// `ended` is the number of such requests that have ended. `newly_stalled` holds, in ascending order, the stalled
-    /// requests that are not yet marked.
+    /// `ended` is the number of such requests that have ended. `newly_stalled` holds, in ascending
+    /// order, the stalled requests that are not yet marked.
     pub(super) fn count_unserved(
         &self,
         state: &Resilience,
@@ -39,7 +42,8 @@ impl World {
         if queued as f64 > max_stable_queue(begun as f64) { stalled + queued } else { stalled }
     }
 
-    /// Returns whether `request` or one of its calls waits for capacity. A request without an attempt waits at its client.
+    /// Returns whether `request` or one of its calls waits for capacity. A request without an
+    /// attempt waits at its client.
     fn is_queued(&self, state: &Resilience, request: &Request) -> bool {
         request.live_attempts.iter().all(|task| {
             state.attempts.get(*task).is_some_and(|attempt| {

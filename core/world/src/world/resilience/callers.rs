@@ -1,6 +1,9 @@
-//! The clients of each task source, their guards (such as circuit breakers), and the generation of their requests.
+//! The clients of each task source, their guards (such as circuit breakers), and the generation of
+//! their requests.
 //!
-//! Policies send different numbers of attempts, so no draw comes from a shared random stream: each is a function of the seed, the source, the client, the request and the attempt. Runs that compare policies therefore see the same requests.
+//! Policies send different numbers of attempts, so no draw comes from a shared random stream: each
+//! is a function of the seed, the source, the client, the request and the attempt. Runs that
+//! compare policies therefore see the same requests.
 
 use super::requests::RequestSpec;
 use super::{Resilience, Timer, state};
@@ -20,7 +23,8 @@ use switchyard_policies::script::retry::ScriptedRetry;
 use switchyard_scenario::{Additions, CallGraph, CallStage, Scenario};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
-/// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without it the loop would stop the clock.
+/// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without
+/// it the loop would stop the clock.
 const MIN_THINK_TIME_AFTER_FAILURE: Duration = Duration::from_millis(1);
 
 /// Identifier of a client: its source and its index within that source.
@@ -88,14 +92,16 @@ pub(super) enum DrawPurpose {
 }
 
 impl DrawPurpose {
-    /// Returns the random stream for this purpose in attempt number `attempt` of the request with `key`.
+    /// Returns the random stream for this purpose in attempt number `attempt` of the request with
+    /// `key`.
     pub fn rng(self, key: u64, attempt: u32) -> Rng {
         Rng::at(key, [attempt.into(), self as u64])
     }
 }
 
 impl Caller {
-    /// Checks `call` against the guards. Returns the first refusal, or else the first wait, with that guard's index in the table of guard policies.
+    /// Checks `call` against the guards. Returns the first refusal, or else the first wait, with
+    /// that guard's index in the table of guard policies.
     pub fn permit(&mut self, call: &Call) -> (Permit, u8) {
         let mut verdict = (Permit::Send, 0);
         for (guard_index, guard) in &mut self.guards {
@@ -229,7 +235,8 @@ impl World {
         }
     }
 
-    /// Replaces every client's guards. Requests that the old guards held are checked against the new ones.
+    /// Replaces every client's guards. Requests that the old guards held are checked against the
+    /// new ones.
     pub(super) fn install_guards(&mut self) {
         let guards = self.active_policies.policies.guard.build();
         let mut held = Vec::new();

@@ -1,6 +1,10 @@
 //! Calls: the requests that an attempt makes to other tiers once its own work is done.
 //!
-//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when all of them have ended, unless one failed. Without `holds_worker`, the task has left its worker by then, and the gateway withholds the reply. With it, the task stays on its processors with no work left and no timer. Each stage then begins from the worker, so a worker that is down makes no more calls.
+//! Calls are made in stages. The calls of a stage begin together, and the next stage begins when
+//! all of them have ended, unless one failed. Without `holds_worker`, the task has left its worker
+//! by then, and the gateway withholds the reply. With it, the task stays on its processors with no
+//! work left and no timer. Each stage then begins from the worker, so a worker that is down makes
+//! no more calls.
 
 use super::callers::DrawPurpose;
 use super::requests::{Attempt, AttemptStage, Request, RequestSpec};
@@ -72,7 +76,8 @@ impl Server {
 }
 
 impl World {
-    /// Keeps a task that has finished its own work on its processors, if it must hold them during its calls. Returns whether it does.
+    /// Keeps a task that has finished its own work on its processors, if it must hold them during
+    /// its calls. Returns whether it does.
     #[inline(never)]
     pub(in crate::world) fn hold_for_calls(
         &mut self,
@@ -157,7 +162,8 @@ impl World {
         }
     }
 
-    /// Records the end of one call of attempt `task`. `work` is the work spent on the answer, or `None` if the call failed.
+    /// Records the end of one call of attempt `task`. `work` is the work spent on the answer, or
+    /// `None` if the call failed.
     pub(super) fn on_call_ended(
         &mut self,
         task: TaskId,
@@ -176,7 +182,8 @@ impl World {
         }
     }
 
-    /// Continues an attempt unless calls are pending: wakes the task on its worker, or lets the gateway begin the next stage or reply.
+    /// Continues an attempt unless calls are pending: wakes the task on its worker, or lets the
+    /// gateway begin the next stage or reply.
     pub(super) fn continue_attempt(
         &mut self,
         task: TaskId,

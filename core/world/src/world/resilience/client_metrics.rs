@@ -68,7 +68,8 @@ impl ClientTally {
         self.trend.add(now, line as usize, 1.0);
     }
 
-    /// Records the end of a top-level request. `outcome` holds the work spent on its answer or the reason for its failure.
+    /// Records the end of a top-level request. `outcome` holds the work spent on its answer or the
+    /// reason for its failure.
     pub fn record_end(
         &mut self,
         now: Time,
@@ -109,7 +110,8 @@ impl World {
         self.resilience.as_ref()?.tally.latencies.latency(statistic, 0)
     }
 
-    /// Returns a statistic of the latency of all requests. A failed request counts as infinitely slow, and an open one with its wait so far.
+    /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
+    /// slow, and an open one with its wait so far.
     pub(in crate::world) fn request_latency(&self, statistic: &str) -> Option<f64> {
         let state = self.resilience.as_ref()?;
         let mut latencies = state.tally.latencies.clone();
@@ -118,7 +120,8 @@ impl World {
         latencies.latency(statistic, state.tally.unanswered)
     }
 
-    /// Returns whether `request` counts in the clients' statistics: it is not a call, and began after the warm-up.
+    /// Returns whether `request` counts in the clients' statistics: it is not a call, and began
+    /// after the warm-up.
     pub(super) fn is_measured(&self, request: &Request) -> bool {
         request.spec.parent.is_none() && request.began >= self.setup.warm_up_end
     }

@@ -1,4 +1,5 @@
-//! The active failure detector, and its metrics: its verdicts are compared with the workers' real state.
+//! The active failure detector, and its metrics: its verdicts are compared with the workers' real
+//! state.
 
 use super::client_metrics::ratio;
 use super::peers::Datagrams;
@@ -19,7 +20,8 @@ const PLOTTED_MAX: usize = 12;
 /// Number of [`Silence`] curves kept for each plotted worker.
 const SILENCES_MAX: usize = 24;
 
-/// Samples of the suspicion level between two heartbeats. They include the start, the end, and the deadline if it passed.
+/// Samples of the suspicion level between two heartbeats. They include the start, the end, and the
+/// deadline if it passed.
 pub(super) type Silence = [(Time, f32); 10];
 
 #[derive(Clone)]
@@ -32,7 +34,8 @@ pub(super) struct Detection {
     half_periods: u64,
     /// Total time that nodes took part in detection, summed over nodes.
     total_node_time: Duration,
-    /// Unhealthy workers, each with the time of its failure and whether a member has suspected it since.
+    /// Unhealthy workers, each with the time of its failure and whether a member has suspected it
+    /// since.
     failed: BTreeMap<NodeId, (Time, bool)>,
     detected: u64,
     false_alarms: u64,
@@ -68,7 +71,8 @@ impl Detection {
 }
 
 impl World {
-    /// Replaces the failure detector with the one in the active policies. The metrics keep accumulating.
+    /// Replaces the failure detector with the one in the active policies. The metrics keep
+    /// accumulating.
     pub(super) fn install_detector(&mut self) {
         let Some(detector) =
             self.active_policies.policies.detector.as_ref().map(|policy| *policy.build())
@@ -129,7 +133,8 @@ impl World {
         self.active_policies.policies.detector.is_some() && self.active_policies.heartbeat.is_none()
     }
 
-    /// Calls `read` with the heartbeat monitor of `node`. Before the first heartbeat, it uses a new monitor that starts when the worker was last heard from.
+    /// Calls `read` with the heartbeat monitor of `node`. Before the first heartbeat, it uses a new
+    /// monitor that starts when the worker was last heard from.
     fn with_monitor<T>(
         &self,
         control: ReplicaId,
@@ -154,7 +159,8 @@ impl World {
         self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
     }
 
-    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was started, and resets the monitor. Returns whether the worker now counts as alive.
+    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was
+    /// started, and resets the monitor. Returns whether the worker now counts as alive.
     #[inline(never)]
     pub(in crate::world) fn feed_monitor(
         &mut self,
@@ -198,7 +204,8 @@ impl World {
         }
     }
 
-    /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around the deadline, where the φ accrual curve is steep.
+    /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around
+    /// the deadline, where the φ accrual curve is steep.
     pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
         let from =
             self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;

@@ -1,7 +1,8 @@
-//! Runs the self-healing rules: passes signals to them and carries out the remedies that they return.
+//! Runs the self-healing rules: passes signals to them and carries out the remedies that they
+//! return.
 //!
-//! Signals arise while a command is applied. A remedy that sends messages or proposes commands is therefore carried out in a
-//! step of its own, at the same instant.
+//! Signals arise while a command is applied. A remedy that sends messages or proposes commands is
+//! therefore carried out in a step of its own, at the same instant.
 
 use super::inputs::Action;
 use super::{Timer, state};
@@ -39,7 +40,8 @@ struct Canary {
 }
 
 impl super::Resilience {
-    /// Returns the canary balancer and its index in the policy table, if it is the one to place `task`.
+    /// Returns the canary balancer and its index in the policy table, if it is the one to place
+    /// `task`.
     #[inline(never)]
     pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
         let trial =
@@ -53,7 +55,8 @@ impl super::Resilience {
 }
 
 impl World {
-    /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new rules know nothing of them.
+    /// Replaces the healing rules. The old rules' ejections and canary trial end, since the new
+    /// rules know nothing of them.
     pub(super) fn install_healers(&mut self) {
         let healing = &mut state!(self).healing;
         healing.rules = self.active_policies.policies.heal.build();
@@ -151,7 +154,8 @@ impl World {
         }
     }
 
-    /// Offers a new balancer to the healing rules for a canary trial. Returns `false` if no rule starts one.
+    /// Offers a new balancer to the healing rules for a canary trial. Returns `false` if no rule
+    /// starts one.
     pub(super) fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
         crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
@@ -228,7 +232,8 @@ impl World {
         }
     }
 
-    /// Recalls the newest `max_tasks` tasks of `node`, so that they are dispatched to other workers.
+    /// Recalls the newest `max_tasks` tasks of `node`, so that they are dispatched to other
+    /// workers.
     fn migrate(
         &mut self,
         node: NodeId,
@@ -249,7 +254,8 @@ impl World {
         }
     }
 
-    /// Replaces `node` with a new worker that serves the same sources. The old worker stays if the worker limit is reached or no name is free.
+    /// Replaces `node` with a new worker that serves the same sources. The old worker stays if the
+    /// worker limit is reached or no name is free.
     fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let new_node = NodeId(self.workers.len() as u16);
         let add = Input::AddNode(self.replacement_spec(node));

@@ -1,4 +1,5 @@
-//! Resilience inputs, and deferred actions that the run triggers itself. A new resilience policy takes effect at once, without being recorded in the ledger.
+//! Resilience inputs, and deferred actions that the run triggers itself. A new resilience policy
+//! takes effect at once, without being recorded in the ledger.
 
 use super::{Timer, state};
 use crate::world::World;
@@ -32,7 +33,8 @@ impl World {
         }
     }
 
-    /// Injects `errors` from now on, with each group, label or region replaced by the workers that it selects now.
+    /// Injects `errors` from now on, with each group, label or region replaced by the workers that
+    /// it selects now.
     pub(super) fn set_errors(&mut self, errors: &Errors) {
         let mut nodes = errors.nodes.clone();
         nodes.retain(|name, _| self.node_by_name(name).is_ok());
@@ -106,7 +108,8 @@ impl World {
             }
             Input::Cancel(class) => {
                 let class = self.class_by_name(class);
-                // Cancel the newest first. Otherwise cancelling an older request would let one that waits at a guard be sent.
+                // Cancel the newest first. Otherwise cancelling an older request would let one that
+                // waits at a guard be sent.
                 let open = state!(self)
                     .requests
                     .iter()

@@ -1,4 +1,5 @@
-//! The internal state of guards, admission rules and failure detectors. Visualisations query it on demand; it is not part of a view.
+//! The internal state of guards, admission rules and failure detectors. Visualisations query it on
+//! demand; it is not part of a view.
 
 use super::Resilience;
 use super::callers::ClientGroup;
@@ -68,14 +69,16 @@ impl<'a> Clients<'a> {
         requests.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
-    /// Returns the circuit state and the level of the guard at `index` in the first client's stack of guards.
+    /// Returns the circuit state and the level of the guard at `index` in the first client's stack
+    /// of guards.
     pub fn guard(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
         let (_, guard) = caller.guards.get(index)?;
         Some((guard.circuit(), guard.level(&Call { now: self.world.now, ..caller.load })))
     }
 
-    /// Returns the level of the admission rule at `index` in the stack of rules, as the clients' next attempt would find it.
+    /// Returns the level of the admission rule at `index` in the stack of rules, as the clients'
+    /// next attempt would find it.
     pub fn admission(self, index: usize) -> Option<[f64; 2]> {
         let world = self.world;
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
@@ -105,7 +108,8 @@ impl World {
         })
     }
 
-    /// Returns the admitted attempts that wait for a worker, oldest first, as `(task, class, attempt number)`.
+    /// Returns the admitted attempts that wait for a worker, oldest first, as
+    /// `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
         let is_waiting = |task| {
             self.ledger().get(task).is_some()
@@ -118,7 +122,8 @@ impl World {
         waiting.map(|(task, attempt)| (task, attempt.class, attempt.number))
     }
 
-    /// Returns the opinion that `observer` has of worker `subject` under a membership protocol. `None` as `observer` means the control plane.
+    /// Returns the opinion that `observer` has of worker `subject` under a membership protocol.
+    /// `None` as `observer` means the control plane.
     pub fn opinion(&self, observer: Option<NodeId>, subject: NodeId) -> Option<Opinion> {
         let Method::Peers(protocol) =
             &self.resilience.as_ref()?.detection.as_ref()?.detector.method
@@ -132,7 +137,9 @@ impl World {
         ))
     }
 
-    /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first workers.
+    /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to
+    /// 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first
+    /// workers.
     pub fn silences(&self, node: NodeId) -> Vec<Silence> {
         let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
         let past = detection

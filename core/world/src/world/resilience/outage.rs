@@ -1,10 +1,12 @@
 //! Outages, as clients see them, in whole seconds.
 //!
-//! A request is *stalled* when, at the end of a second, it has been open for 1 s or more and is stuck, as
-//! [`super::stalls`] defines it. It counts as a failure of that second. A request that only waits for a retry counts only
-//! if nothing was answered, since retries may well hide a few errors.
+//! A request is *stalled* when, at the end of a second, it has been open for 1 s or more and is
+//! stuck, as [`super::stalls`] defines it. It counts as a failure of that second. A request that
+//! only waits for a retry counts only if nothing was answered, since retries may well hide a few
+//! errors.
 //!
-//! A second counts as an outage when more than 10 % of its requests failed. An outage continues while requests are stalled and none is answered.
+//! A second counts as an outage when more than 10 % of its requests failed. An outage continues
+//! while requests are stalled and none is answered.
 
 use super::requests::Request;
 use super::stalls::{Retries, StallSurvey};
@@ -21,7 +23,8 @@ pub(super) struct Outages {
     pub failed: u64,
     /// Number of open requests that are marked as stalled.
     pub stalled: u64,
-    /// The request ID below which every open request is either marked as stalled or a downstream call.
+    /// The request ID below which every open request is either marked as stalled or a downstream
+    /// call.
     first_unmarked: u32,
     pub seconds: u64,
     pub healthy_since: Time,
@@ -32,7 +35,8 @@ impl Outages {
         Time((self.current_second + 1).saturating_mul(SECOND))
     }
 
-    /// Closes `seconds` consecutive seconds that have the same outcome. Seconds that begin before `warm_up_end` do not add to the total.
+    /// Closes `seconds` consecutive seconds that have the same outcome. Seconds that begin before
+    /// `warm_up_end` do not add to the total.
     fn close(&mut self, seconds: u64, warm_up_end: Time) {
         let was_down =
             self.current_second > 0 && self.healthy_since.0 == self.current_second * SECOND;
@@ -49,7 +53,8 @@ impl Outages {
 }
 
 impl World {
-    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`. Returns the end of the next second.
+    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`.
+    /// Returns the end of the next second.
     #[inline(never)]
     pub(in crate::world) fn close_seconds(&mut self, now: Time) -> Time {
         let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else {
@@ -66,7 +71,8 @@ impl World {
         outages.end_of_current()
     }
 
-    /// Returns the outages up to `now`, assuming that no state changes until then, and the requests that stall meanwhile.
+    /// Returns the outages up to `now`, assuming that no state changes until then, and the requests
+    /// that stall meanwhile.
     pub(super) fn outages_until(&self, state: &Resilience, now: Time) -> (Outages, Vec<RequestId>) {
         let mut outages = state.tally.outages;
         let mut newly_stalled = Vec::new();
@@ -78,7 +84,8 @@ impl World {
             survey.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
         let mut stuck =
             requests.filter(|(_, request)| survey.is_stuck(request, Retries::Stuck)).peekable();
-        // After 2 seconds every request is old enough to stall, so all remaining seconds have the same outcome.
+        // After 2 seconds every request is old enough to stall, so all remaining seconds have the
+        // same outcome.
         for _ in 0..(now.0 / SECOND - outages.current_second).min(2) {
             while let Some((id, request)) = stuck.next_if(|(_, request)| {
                 request.began + Duration::SECOND <= outages.end_of_current()

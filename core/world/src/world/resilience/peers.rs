@@ -1,6 +1,9 @@
-//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts of the observer (the control plane's member) in the ledger.
+//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts
+//! of the observer (the control plane's member) in the ledger.
 //!
-//! Datagrams are subject to the network's latency, losses, cuts and impairments. A frozen worker loses those that reach it. The observer runs on the leader, and its membership table survives a change of leader.
+//! Datagrams are subject to the network's latency, losses, cuts and impairments. A frozen worker
+//! loses those that reach it. The observer runs on the leader, and its membership table survives a
+//! change of leader.
 
 use super::{Timer, state};
 use crate::ledger::Command;
@@ -43,7 +46,8 @@ impl Datagrams {
         Self { in_flight: BTreeMap::new(), next: 0, rng }
     }
 
-    /// Marks all datagrams in flight as lost, because a newly installed protocol could not read them.
+    /// Marks all datagrams in flight as lost, because a newly installed protocol could not read
+    /// them.
     pub fn clear(&mut self) {
         self.in_flight.values_mut().for_each(|datagram| datagram.lost = true);
     }
@@ -63,7 +67,8 @@ impl World {
         1 + self.workers.len().min(PEERS_MAX)
     }
 
-    /// Returns the mean time until a membership protocol readmits a live worker that it has declared down.
+    /// Returns the mean time until a membership protocol readmits a live worker that it has
+    /// declared down.
     pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
         let detector = self
             .resilience
@@ -216,7 +221,8 @@ impl World {
         );
     }
 
-    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the ledger disagree.
+    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the ledger
+    /// disagree.
     fn follow_observer(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         for node in (0..self.peer_count() as u16 - 1).map(NodeId) {
             let Some(detection) = &mut state!(self).detection else { return };
@@ -228,7 +234,8 @@ impl World {
             else {
                 return;
             };
-            // The `silence` reported in `NodeDown` counts from the last check that found the worker unsuspected.
+            // The `silence` reported in `NodeDown` counts from the last check that found the worker
+            // unsuspected.
             if suspicion < NEGLIGIBLE_SUSPICION {
                 member.last_heard = self.now;
             }
@@ -237,7 +244,8 @@ impl World {
                 (true, false) => {
                     Command::NodeDown { node, silence: self.now.since(member.last_heard) }
                 }
-                // A new table starts with every member alive, which must not revive a worker that is actually down.
+                // A new table starts with every member alive, which must not revive a worker that
+                // is actually down.
                 (false, true) if self.workers[node.index()].is_healthy() => {
                     Command::NodeUp { node }
                 }

@@ -1,6 +1,10 @@
-//! Redundancy: the initial workers are units of one service, which fail and are repaired while spares take over.
+//! Redundancy: the initial workers are units of one service, which fail and are repaired while
+//! spares take over.
 //!
-//! Each unit has a Poisson clock that ticks at the failure rate of a working unit. A tick becomes a failure with a probability that depends on the unit's current role (thinning), so all kinds of standby see the same ticks. A worker that an input crashed or froze counts as down, and gets no repair crew.
+//! Each unit has a Poisson clock that ticks at the failure rate of a working unit. A tick becomes a
+//! failure with a probability that depends on the unit's current role (thinning), so all kinds of
+//! standby see the same ticks. A worker that an input crashed or froze counts as down, and gets no
+//! repair crew.
 
 use super::{Timer, state};
 use crate::view::AvailabilityFigures;
@@ -173,7 +177,9 @@ impl World {
         });
     }
 
-    /// Returns the mean time to failure and the units of each domain that can fail: all units together, each zone and each region. Workers without the zone or region label form one domain.
+    /// Returns the mean time to failure and the units of each domain that can fail: all units
+    /// together, each zone and each region. Workers without the zone or region label form one
+    /// domain.
     fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
         let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
         let kinds: [(_, &[&str]); 3] = [
@@ -249,7 +255,8 @@ impl World {
         self.set_timer_at(self.now + next_delay, Timer::FailureDomain(index));
     }
 
-    /// Crashes the worker if it or one of its failure domains has failed, and restarts it otherwise.
+    /// Crashes the worker if it or one of its failure domains has failed, and restarts it
+    /// otherwise.
     fn crash_or_restart_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let units = self.units();
         let down = units.all[node.index()].repair_time.is_some()
@@ -261,7 +268,8 @@ impl World {
         );
     }
 
-    /// Takes failed units out of service and lets spares take over. Then notes whether the service is up.
+    /// Takes failed units out of service and lets spares take over. Then notes whether the service
+    /// is up.
     pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
         let spare = units.spare;

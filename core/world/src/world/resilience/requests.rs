@@ -1,7 +1,9 @@
-//! The life of a request at its client: attempts, timeouts, retries, and the answer or the reason why there is none.
+//! The life of a request at its client: attempts, timeouts, retries, and the answer or the reason
+//! why there is none.
 //!
-//! Each attempt is a task of its own, and the ledger completes each task once. So a request that is retried after a timeout may
-//! be worked on twice, as it is by a server that does not remember the ids of requests.
+//! Each attempt is a task of its own, and the ledger completes each task once. So a request that is
+//! retried after a timeout may be worked on twice, as it is by a server that does not remember the
+//! ids of requests.
 
 use super::callers::{ClientId, DrawPurpose};
 use super::calls::CallProgress;
@@ -25,7 +27,8 @@ pub(super) struct RequestSpec {
     /// Seed of the request's random draws.
     pub key: u64,
     pub class: ClassId,
-    /// The work of the first attempt. Later attempts draw theirs again if the source has a service-time distribution.
+    /// The work of the first attempt. Later attempts draw theirs again if the source has a
+    /// service-time distribution.
     pub work: Duration,
     pub attributes: TaskAttributes,
     pub listed_position: Option<(u16, u32)>,
@@ -104,7 +107,8 @@ impl Resilience {
 }
 
 impl World {
-    /// Starts a request and tries its first attempt. `upstream_deadline` is the deadline propagated by the calling tier.
+    /// Starts a request and tries its first attempt. `upstream_deadline` is the deadline propagated
+    /// by the calling tier.
     pub(super) fn begin_request(
         &mut self,
         spec: RequestSpec,
@@ -149,7 +153,8 @@ impl World {
         }
     }
 
-    /// Sends the next attempt if the client's guards permit it. A request that is already waiting keeps its position.
+    /// Sends the next attempt if the client's guards permit it. A request that is already waiting
+    /// keeps its position.
     pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let Some(&Request { spec, attempts, cause, deadline, ref live_attempts, .. }) =
@@ -233,7 +238,8 @@ impl World {
         self.submit(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
     }
 
-    /// Registers the next task as an attempt. Call it before submitting the task, because without latency a task is served during its submission.
+    /// Registers the next task as an attempt. Call it before submitting the task, because without
+    /// latency a task is served during its submission.
     fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
         let state = state!(self);
         let task = self.tasks.next_id();
@@ -281,7 +287,8 @@ impl World {
         state!(self).attempts.insert(task, attempt);
     }
 
-    /// Stops the client's wait for an attempt. `ok` is whether the attempt succeeded, or `None` if the client withdrew it.
+    /// Stops the client's wait for an attempt. `ok` is whether the attempt succeeded, or `None` if
+    /// the client withdrew it.
     fn stop_waiting(&mut self, task: TaskId, ok: Option<bool>) -> Option<Attempt> {
         let state = state!(self);
         let attempt = state.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
@@ -309,7 +316,8 @@ impl World {
         Some(attempt)
     }
 
-    /// Stops waiting for an attempt that has no reply. A `late` attempt is cancelled only if the client policy requires it; one that is no longer needed is always cancelled.
+    /// Stops waiting for an attempt that has no reply. A `late` attempt is cancelled only if the
+    /// client policy requires it; one that is no longer needed is always cancelled.
     fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) -> Option<Attempt> {
         let attempt = self.stop_waiting(task, late.then_some(false))?;
         if late && attempt.stage == AttemptStage::Open {
@@ -347,7 +355,8 @@ impl World {
         self.wake_held_requests(attempt.client, sink);
     }
 
-    /// Receives a reply at its client. The reply is handled in a separate step, since it may arrive in the middle of a dispatcher's decision.
+    /// Receives a reply at its client. The reply is handled in a separate step, since it may arrive
+    /// in the middle of a dispatcher's decision.
     #[inline(never)]
     pub(in crate::world) fn on_client_message(&mut self, body: &MessageBody, cause: Option<Seq>) {
         if let MessageBody::Reply { task } = *body
@@ -434,7 +443,8 @@ impl World {
         self.wake_held_requests(spec.client, sink);
     }
 
-    /// Ends a request. `outcome` holds the attempt that answered and its work, or the failure and the guard that refused.
+    /// Ends a request. `outcome` holds the attempt that answered and its work, or the failure and
+    /// the guard that refused.
     fn end_request(
         &mut self,
         id: RequestId,

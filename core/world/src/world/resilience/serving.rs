@@ -1,6 +1,10 @@
-//! The server's side of an attempt: admission at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
+//! The server's side of an attempt: admission at the gateway, the choice of workers, deadlines and
+//! errors at a worker, the reply.
 //!
-//! A dropped task is marked in its [`TaskFlags`], and the dispatcher rejects it the next time it handles it. So every task ends in the ledger, and its reply follows from that record. Flags are visible everywhere at once, whereas the messages that return a task and the reply cross the network.
+//! A dropped task is marked in its [`TaskFlags`], and the dispatcher rejects it the next time it
+//! handles it. So every task ends in the ledger, and its reply follows from that record. Flags are
+//! visible everywhere at once, whereas the messages that return a task and the reply cross the
+//! network.
 
 use super::callers::DrawPurpose;
 use super::client_metrics::TrendLine;
@@ -79,7 +83,8 @@ impl World {
             .is_some_and(|state| state.barred_workers().any(|barred| barred == node))
     }
 
-    /// Marks `task` as dropped and returns the drop event. `admit` is the admission rule that decided it, if any. A task that is already dropped keeps its first reason.
+    /// Marks `task` as dropped and returns the drop event. `admit` is the admission rule that
+    /// decided it, if any. A task that is already dropped keeps its first reason.
     fn drop_task(
         &mut self,
         site: Site,
@@ -115,7 +120,8 @@ impl World {
         self.backlog_of(self.class_of(task).unwrap_or_default(), self.source_workers(task))
     }
 
-    /// Returns the backlog that a task of `class` finds on `workers`. An empty slice means all workers.
+    /// Returns the backlog that a task of `class` finds on `workers`. An empty slice means all
+    /// workers.
     pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
         let waiting = |node: &NodeId| {
             self.workers[node.index()].host_server.queue.len()
@@ -134,7 +140,8 @@ impl World {
         }
     }
 
-    /// Returns a failure if no worker would accept a connection for `task`. The gateway detects this at once.
+    /// Returns a failure if no worker would accept a connection for `task`. The gateway detects
+    /// this at once.
     fn connect_failure(&self, task: TaskId) -> Option<Failure> {
         let source_workers = self.source_workers(task);
         let state = self.resilience.as_ref()?;
@@ -191,7 +198,8 @@ impl World {
         }
     }
 
-    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays `task`, or the reason for refusing it.
+    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays
+    /// `task`, or the reason for refusing it.
     fn admission(
         &mut self,
         task: TaskId,
@@ -231,7 +239,8 @@ impl World {
         }
     }
 
-    /// Rejects a task that the dispatcher is handling if it is marked as dropped. Returns whether it was rejected.
+    /// Rejects a task that the dispatcher is handling if it is marked as dropped. Returns whether
+    /// it was rejected.
     #[inline(never)]
     pub(in crate::world) fn reject_if_dropped(
         &mut self,
@@ -244,7 +253,8 @@ impl World {
         true
     }
 
-    /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a worker's return may have added again.
+    /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a
+    /// worker's return may have added again.
     #[inline(never)]
     pub(in crate::world) fn exclude_ejected_workers(&mut self, control: ReplicaId) {
         for node in state!(self).barred_workers() {
@@ -267,7 +277,8 @@ impl World {
         }
     }
 
-    /// Excludes the candidates that have a copy of `task` or that it is migrating from, as long as one eligible candidate remains.
+    /// Excludes the candidates that have a copy of `task` or that it is migrating from, as long as
+    /// one eligible candidate remains.
     #[inline(never)]
     pub(in crate::world) fn avoid_copies(
         &mut self,
@@ -305,7 +316,8 @@ impl World {
         }
     }
 
-    /// Checks a task that a server is about to run. Returns `true` if the server sends it back instead.
+    /// Checks a task that a server is about to run. Returns `true` if the server sends it back
+    /// instead.
     #[inline(never)]
     pub(in crate::world) fn try_decline(
         &mut self,
@@ -313,7 +325,8 @@ impl World {
         item: &Item,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        // The candidates that the queue compared belong to the task's start event, so keep them out of the events of a drop.
+        // The candidates that the queue compared belong to the task's start event, so keep them out
+        // of the events of a drop.
         let node = id.node;
         let task = item.task;
         let compared = std::mem::take(&mut self.candidates);
@@ -348,7 +361,8 @@ impl World {
         true
     }
 
-    /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets its expiry timer.
+    /// Checks whether an attempt may run, draws whether it will fail or crash its worker, and sets
+    /// its expiry timer.
     fn check_attempt(
         &mut self,
         id: ServerId,
@@ -359,7 +373,8 @@ impl World {
             return Err((Failure::Deadline, None));
         }
         let node = id.node;
-        // Workers and containers are both numbered from 0, so workers' queues get even numbers and containers' queues odd ones.
+        // Workers and containers are both numbered from 0, so workers' queues get even numbers and
+        // containers' queues odd ones.
         let number = self
             .replica_at(id)
             .map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
@@ -396,7 +411,8 @@ impl World {
             calls.restart();
         }
         if DrawPurpose::Poison.rng(attempt.key, 0).unit() < spec.poison {
-            // Crash halfway through the task, because an immediate crash could repeat without the clock advancing.
+            // Crash halfway through the task, because an immediate crash could repeat without the
+            // clock advancing.
             let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
             self.defer(after, self.worker_action(node, Input::Crash), attempt.cause);
         }
@@ -423,7 +439,8 @@ impl World {
         self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);
     }
 
-    /// Reacts to the ledger recording `task` as completed by `worker`, or as rejected if `worker` is `None`.
+    /// Reacts to the ledger recording `task` as completed by `worker`, or as rejected if `worker`
+    /// is `None`.
     pub(super) fn on_task_ended(
         &mut self,
         task: TaskId,
@@ -483,7 +500,8 @@ impl World {
         }
     }
 
-    /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of a request.
+    /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of
+    /// a request.
     #[inline(never)]
     pub(in crate::world) fn pass_reply(
         &mut self,
@@ -501,7 +519,8 @@ impl World {
         true
     }
 
-    /// Passes on the replies that were lost with the previous leader. It is called when a new leader announces itself.
+    /// Passes on the replies that were lost with the previous leader. It is called when a new
+    /// leader announces itself.
     #[inline(never)]
     pub(in crate::world) fn pass_lost_replies(
         &mut self,

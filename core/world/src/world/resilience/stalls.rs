@@ -1,9 +1,11 @@
-//! Finds the open requests that are *stuck*: they wait for a retry, for something that is down, or for a blocked server.
+//! Finds the open requests that are *stuck*: they wait for a retry, for something that is down, or
+//! for a blocked server.
 //!
-//! A server is *blocked* when each of its running tasks holds its processors for a call that is stuck. The two definitions
-//! refer to each other, and a deadlock is a cycle through them. The survey therefore reduces the wait-for graph, as
-//! deadlock detection does: it assumes that every server which only waits for calls is blocked, and then releases each
-//! server that has a call which can still end, until nothing changes.
+//! A server is *blocked* when each of its running tasks holds its processors for a call that is
+//! stuck. The two definitions refer to each other, and a deadlock is a cycle through them. The
+//! survey therefore reduces the wait-for graph, as deadlock detection does: it assumes that every
+//! server which only waits for calls is blocked, and then releases each server that has a call
+//! which can still end, until nothing changes.
 
 use super::Resilience;
 use super::requests::{AttemptStage, Request};
@@ -105,7 +107,8 @@ impl<'a> StallSurvey<'a> {
         })
     }
 
-    /// Returns whether `task` waits for a control plane, a worker or a container that is down, cut off or blocked.
+    /// Returns whether `task` waits for a control plane, a worker or a container that is down, cut
+    /// off or blocked.
     fn is_stranded(&self, task: TaskId) -> bool {
         let world = self.world;
         if self.is_control_down() {
@@ -126,8 +129,9 @@ impl<'a> StallSurvey<'a> {
         }
     }
 
-    /// Returns whether `task` has work left and has to queue at `server`. A task also counts as assigned while it travels
-    /// to a server that has a free processor, and while its result travels back.
+    /// Returns whether `task` has work left and has to queue at `server`. A task also counts as
+    /// assigned while it travels to a server that has a free processor, and while its result
+    /// travels back.
     fn has_no_capacity_for(&self, task: TaskId, server: ServerId) -> bool {
         let server = &self.world.workers[server];
         let has_started = self.world.tasks.get(task).is_some_and(|task| task.first_run.is_some());
@@ -162,7 +166,8 @@ impl<'a> StallSurvey<'a> {
 }
 
 impl World {
-    /// Returns the server to which the ledger has assigned `task`: its container's, or else its worker's.
+    /// Returns the server to which the ledger has assigned `task`: its container's, or else its
+    /// worker's.
     pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
         let node = self
             .ledger()

@@ -75,7 +75,8 @@ impl World {
         }
     }
 
-    /// Boosts the central queue. Waiting tasks are reordered at once; dispatched tasks are affected when they return to the queue.
+    /// Boosts the central queue. Waiting tasks are reordered at once; dispatched tasks are affected
+    /// when they return to the queue.
     #[inline(never)]
     pub(in crate::world) fn on_boost_central(
         &mut self,

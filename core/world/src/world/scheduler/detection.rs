@@ -1,7 +1,7 @@
 //! Failure detection and node membership in a dispatcher, from the ledger and from heartbeats.
 //!
-//! A node that is silent for too long is declared dead: that is recorded, and its work is requeued. When it is heard from
-//! again, that is recorded too, and its stale attempts are recalled.
+//! A node that is silent for too long is declared dead: that is recorded, and its work is requeued.
+//! When it is heard from again, that is recorded too, and its stale attempts are recalled.
 
 use crate::ledger::{Command, NodeRecord};
 use crate::world::control::propose::ProposalContext;
@@ -18,7 +18,8 @@ use switchyard_trace::trace::{AnySink, Displaced, RequeueReason, Site};
 impl Dispatcher {
     /// Adds a node to the table.
     pub fn join(&mut self, node: NodeId, worker: &Worker, record: &NodeRecord, now: Time) {
-        // Nodes may join out of ID order, so fill the gap with placeholders that are marked as removed.
+        // Nodes may join out of ID order, so fill the gap with placeholders that are marked as
+        // removed.
         while self.nodes.len() < node.index() {
             let absent = NodeRecord { removed: true, ..NodeRecord::default() };
             self.join(NodeId(self.nodes.len() as u16), worker, &absent, now);
@@ -64,7 +65,8 @@ impl Dispatcher {
 }
 
 impl World {
-    /// Handles a sign of life from `node`: a heartbeat sent at `sent`, or the node's start if `sent` is `None`.
+    /// Handles a sign of life from `node`: a heartbeat sent at `sent`, or the node's start if
+    /// `sent` is `None`.
     pub(in crate::world) fn on_heard_from(
         &mut self,
         control: ReplicaId,
@@ -114,7 +116,8 @@ impl World {
         self.watch_node(control, node);
     }
 
-    /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats are not monitored.
+    /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats
+    /// are not monitored.
     fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
         if self.active_policies.policies.detector.is_some() {
             return self.monitor_deadline(control, node);
@@ -222,7 +225,8 @@ impl World {
         self.displace_all(control, node, Displaced::NodeRemoved, cause, sink);
     }
 
-    /// Follows a committed `Join`: a new node starts to get work, and the tasks and containers of a restarted one are rescheduled.
+    /// Follows a committed `Join`: a new node starts to get work, and the tasks and containers of a
+    /// restarted one are rescheduled.
     pub(in crate::world) fn follow_join(
         &mut self,
         control: ReplicaId,
@@ -232,7 +236,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let members = &self.control_nodes[control.index()].dispatcher.liveness;
-        // A worker that has never joined may have a placeholder in the table, which is marked as removed.
+        // A worker that has never joined may have a placeholder in the table, which is marked as
+        // removed.
         if boot > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
             self.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);

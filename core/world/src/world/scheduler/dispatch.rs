@@ -1,6 +1,9 @@
 //! The dispatcher: reads the ledger and assigns tasks to workers.
 //!
-//! Under early binding, the dispatcher assigns a task to a node as soon as the task is recorded. Under late binding, it keeps recorded tasks in one central queue and dispatches the next one when a node has capacity for it; a preemptive discipline may recall running tasks to free capacity. Its knowledge of a node comes only from the ledger and from heartbeats.
+//! Under early binding, the dispatcher assigns a task to a node as soon as the task is recorded.
+//! Under late binding, it keeps recorded tasks in one central queue and dispatches the next one
+//! when a node has capacity for it; a preemptive discipline may recall running tasks to free
+//! capacity. Its knowledge of a node comes only from the ledger and from heartbeats.
 
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
@@ -48,21 +51,25 @@ pub(in crate::world) struct Dispatcher {
     pub liveness: Vec<NodeLiveness>,
     /// Tasks for which no node is currently eligible, under early binding.
     pub parked: VecDeque<TaskId>,
-    /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect them.
+    /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect
+    /// them.
     pub dispatched: Vec<Held>,
     /// The tasks in `dispatched` that are being recalled.
     pub recalled: Vec<TaskId>,
-    /// Whether tasks were recalled for the head of the central queue and no task has been dispatched since.
+    /// Whether tasks were recalled for the head of the central queue and no task has been
+    /// dispatched since.
     pub has_preempted: bool,
     /// Whether a recall is waiting for its task's assignment to be recorded.
     pub awaits_record: bool,
     /// Whether there may be a scheduling decision to make.
     pub needs_decision: bool,
-    /// Tasks that are blocked on I/O and will return to the central queue, each with the end time of its I/O.
+    /// Tasks that are blocked on I/O and will return to the central queue, each with the end time
+    /// of its I/O.
     pub blocked: Vec<(TaskId, Time)>,
     /// Timer for the central queue's next priority boost.
     pub boost_timer: TimerId,
-    /// A demand that fitted on no node in the last search. It is cleared when any node may have gained capacity.
+    /// A demand that fitted on no node in the last search. It is cleared when any node may have
+    /// gained capacity.
     pub no_capacity_for: Option<Resources>,
     pub orchestrator: Orchestrator,
 }
@@ -151,7 +158,8 @@ impl Dispatcher {
         self.needs_decision = true;
     }
 
-    /// Switches the queue discipline. Waiting tasks move to the new queue in the order in which they were enqueued.
+    /// Switches the queue discipline. Waiting tasks move to the new queue in the order in which
+    /// they were enqueued.
     pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, now: Time) {
         if self.is_late_binding {
             move_queue(&mut self.central_queue, build_queue(policy, queue_rng), now);
@@ -212,7 +220,8 @@ impl Dispatcher {
         self.central_queue.watch(now, &Cluster { machines: &machines, held: &self.dispatched });
     }
 
-    /// Restricts the eligible nodes to the one that the central queue has chosen for its first task, if any.
+    /// Restricts the eligible nodes to the one that the central queue has chosen for its first
+    /// task, if any.
     #[inline]
     fn restrict_to_queue_choice(&mut self) {
         if let Some(chosen) = self.central_queue.place() {
@@ -302,7 +311,8 @@ impl World {
         if self.resilience.is_some() && self.reject_if_dropped(control, task, sink) {
             return;
         }
-        // A new leader inherits the task's state from its predecessor, except for a rejection that was not recorded yet.
+        // A new leader inherits the task's state from its predecessor, except for a rejection that
+        // was not recorded yet.
         if !self.dependencies.is_empty()
             && (self.reject_if_dependency_rejected(control, task, cause, sink)
                 || self.unmet_dependencies(control, task) > 0)
@@ -436,7 +446,8 @@ impl World {
         self.keep_route(route);
     }
 
-    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the assignment to the ledger.
+    /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the
+    /// assignment to the ledger.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn assign(
         &mut self,
@@ -487,7 +498,8 @@ impl World {
         self.propose_assignment(control, item, node, rule, cause, sink);
     }
 
-    /// Reserves capacity for a task on the chosen `node`, and proposes the assignment to the ledger.
+    /// Reserves capacity for a task on the chosen `node`, and proposes the assignment to the
+    /// ledger.
     #[inline]
     pub(in crate::world) fn propose_assignment(
         &mut self,
@@ -514,7 +526,8 @@ impl World {
         if self.replicated_plane.is_some() {
             return self.queue_proposal(control, command, context);
         }
-        // An unreplicated proposal is recorded at once. Applying it here avoids looking up `item` again.
+        // An unreplicated proposal is recorded at once. Applying it here avoids looking up `item`
+        // again.
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
         let cause = self.note_command(control, &command, outcome, context, sink);
@@ -559,7 +572,9 @@ impl World {
         );
     }
 
-    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then the bound of a search, and the nodes that were ruled out are appended. Returns the number of nodes present.
+    /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
+    /// the bound of a search, and the nodes that were ruled out are appended. Returns the number of
+    /// nodes present.
     fn explain_nodes(&mut self, control: ReplicaId, chosen: NodeId, demand: &Resources) -> u32 {
         let has_bound =
             self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
@@ -613,7 +628,8 @@ impl World {
         self.tasks.get(task).map(|task| self.now.since(task.dispatched_at))
     }
 
-    /// Releases the reservation of a task that left `node`. `response` is its response time, or `None` if it did not finish there.
+    /// Releases the reservation of a task that left `node`. `response` is its response time, or
+    /// `None` if it did not finish there.
     #[inline]
     pub(in crate::world) fn release_assignment(
         &mut self,
@@ -654,7 +670,8 @@ impl World {
         }
     }
 
-    /// Dispatches as many tasks as possible under late binding, or retries the parked tasks under early binding.
+    /// Dispatches as many tasks as possible under late binding, or retries the parked tasks under
+    /// early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let control_index = control.index();
         if self.resilience.is_some() {
@@ -681,7 +698,8 @@ impl World {
         }
     }
 
-    /// Rejects the new tasks that found no node, unless a preemption is in progress. This implements a central queue with a limit of 0.
+    /// Rejects the new tasks that found no node, unless a preemption is in progress. This
+    /// implements a central queue with a limit of 0.
     #[cold]
     fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
@@ -698,7 +716,8 @@ impl World {
         }
     }
 
-    /// Dispatches the head of the central queue to the node that the balancer chooses, for as long as the head fits on a node.
+    /// Dispatches the head of the central queue to the node that the balancer chooses, for as long
+    /// as the head fits on a node.
     #[inline]
     fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let control_index = control.index();
@@ -757,7 +776,8 @@ impl World {
         }
     }
 
-    /// Undoes an assignment that the ledger refused because `node` has gone meanwhile. The task waits again.
+    /// Undoes an assignment that the ledger refused because `node` has gone meanwhile. The task
+    /// waits again.
     pub(in crate::world) fn undo_assignment(
         &mut self,
         control: ReplicaId,
@@ -785,7 +805,8 @@ pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resour
     Resources { cpu: milli(spec.cpu), memory: milli(spec.memory), disk: milli(spec.disk) }
 }
 
-/// Replaces the queue `from` with `to`, moving all waiting tasks in the order in which they were enqueued.
+/// Replaces the queue `from` with `to`, moving all waiting tasks in the order in which they were
+/// enqueued.
 pub(in crate::world) fn move_queue(
     from: &mut Box<dyn QueueDiscipline>,
     to: Box<dyn QueueDiscipline>,

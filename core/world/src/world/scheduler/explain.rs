@@ -1,6 +1,9 @@
-//! Explanations of placements: the latest decisions by the kube-scheduler's rules, kept with their inputs.
+//! Explanations of placements: the latest decisions by the kube-scheduler's rules, kept with their
+//! inputs.
 //!
-//! Only a snapshot of the cluster is stored, shared by all decisions of one round. The explanation, a *funnel* of the nodes that each filter removed and the scores of the rest, is computed on request.
+//! Only a snapshot of the cluster is stored, shared by all decisions of one round. The explanation,
+//! a *funnel* of the nodes that each filter removed and the scores of the rest, is computed on
+//! request.
 
 use crate::view::{FunnelNode, FunnelStage, FunnelView};
 use crate::world::World;
@@ -13,7 +16,8 @@ use switchyard_base::ids::{NodeId, Resources, Seq, TaskId};
 /// Maximum number of stored decisions.
 const DECISIONS_MAX: usize = 1_000;
 
-/// Maximum number of nodes summed over all stored decisions, so fewer decisions are stored for large clusters.
+/// Maximum number of nodes summed over all stored decisions, so fewer decisions are stored for
+/// large clusters.
 const NODES_MAX: usize = 200_000;
 
 /// A placement decision with the data needed to explain it.
@@ -77,7 +81,9 @@ impl PlacementDecision {
 }
 
 impl World {
-    /// Returns the filter and score results behind the placement, or failed placement, of a container or task in event `seq`. Returns `None` for other events, for future ones, and for all but the last 1,000 decisions (fewer in clusters of more than 200 nodes).
+    /// Returns the filter and score results behind the placement, or failed placement, of a
+    /// container or task in event `seq`. Returns `None` for other events, for future ones, and for
+    /// all but the last 1,000 decisions (fewer in clusters of more than 200 nodes).
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         match self.recent_decisions.get(seq)? {
             PlacementDecision::Container { round, attempt } => {
@@ -91,7 +97,9 @@ impl World {
         }
     }
 
-    /// Returns the filter and score results that the kube-scheduler's rules would give if they placed `task` now. Returns `None` if the task is not in the central queue or the placement policy gives no explanations.
+    /// Returns the filter and score results that the kube-scheduler's rules would give if they
+    /// placed `task` now. Returns `None` if the task is not in the central queue or the placement
+    /// policy gives no explanations.
     pub fn preview_placement(&self, task: TaskId) -> Option<FunnelView> {
         let snapshot = self.placement_snapshot(task)?;
         let nodes: Vec<NodeId> =

@@ -1,15 +1,18 @@
 //! The dispatcher's table of nodes, and which of them are eligible for the next task.
 //!
-//! In a large cluster only a few nodes change between two decisions, and only those are checked again. Any other change goes through [`DerefMut`], after which all nodes are checked.
+//! In a large cluster only a few nodes change between two decisions, and only those are checked
+//! again. Any other change goes through [`DerefMut`], after which all nodes are checked.
 
 use std::ops::{Deref, DerefMut};
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_policies::balance::NodeState;
 
-/// Changes are listed for at most 1 in this many nodes. Beyond that, a pass over all nodes is just as cheap.
+/// Changes are listed for at most 1 in this many nodes. Beyond that, a pass over all nodes is just
+/// as cheap.
 const NODES_PER_LISTED_CHANGE: usize = 16;
 
-/// Number of changes that may be listed however few nodes there are. A task that starts and one that ends make 2.
+/// Number of changes that may be listed however few nodes there are. A task that starts and one
+/// that ends make 2.
 const LISTED_CHANGES_MIN: usize = 4;
 
 pub(in crate::world) const UNLIMITED: Resources =
@@ -51,7 +54,8 @@ impl Eligibility {
     }
 }
 
-/// The cached result of checking every node's eligibility. Invariant: it is valid for the nodes that are not listed as changed.
+/// The cached result of checking every node's eligibility. Invariant: it is valid for the nodes
+/// that are not listed as changed.
 #[derive(Clone, Copy)]
 struct EligibilityCache {
     rule: Eligibility,
@@ -166,7 +170,8 @@ impl NodeTable {
         cache.eligible > 0
     }
 
-    /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its last call.
+    /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its
+    /// last call.
     #[inline]
     pub fn show_to_balancer<T>(
         &mut self,
@@ -178,7 +183,8 @@ impl NodeTable {
         picked
     }
 
-    /// Returns the number of nodes that are not removed, and an upper bound on how many of those are ineligible.
+    /// Returns the number of nodes that are not removed, and an upper bound on how many of those
+    /// are ineligible.
     #[inline]
     pub fn eligibility_counts(&self) -> [usize; 2] {
         match self.cache {

@@ -1,4 +1,5 @@
-//! Placement from the central queue. The active placement policy receives the waiting tasks in queue order and the nodes with their free resources, and assigns one task at a time.
+//! Placement from the central queue. The active placement policy receives the waiting tasks in
+//! queue order and the nodes with their free resources, and assigns one task at a time.
 
 use crate::world::World;
 use crate::world::clients::keys::KeyTable;
@@ -96,7 +97,8 @@ impl World {
         }
     }
 
-    /// Returns the inputs for placing `task` now, if it is in the central queue and the placement policy can explain its decisions.
+    /// Returns the inputs for placing `task` now, if it is in the central queue and the placement
+    /// policy can explain its decisions.
     pub(in crate::world) fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
         let dispatcher = self.dispatcher();
         let profile = dispatcher.placer.profile()?;
@@ -130,7 +132,8 @@ impl World {
             waiting.retain(|item| item.task != head.task);
             waiting.insert(0, head);
             waiting.truncate(window);
-            // A task that the head would preempt again must not get the capacity that was freed for the head.
+            // A task that the head would preempt again must not get the capacity that was freed for
+            // the head.
             if dispatcher.has_preempted {
                 let key = |item: &Item| dispatcher.central_queue.key(now, item);
                 waiting.retain(|item| key(item) <= key(&head));

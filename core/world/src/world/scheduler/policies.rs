@@ -1,6 +1,7 @@
 //! The active policies, as workers and dispatchers query them.
 //!
-//! Only the queues hold waiting tasks. A discipline's time slices and context-switch cost do not depend on those tasks, so all callers can share the one empty instance here.
+//! Only the queues hold waiting tasks. A discipline's time slices and context-switch cost do not
+//! depend on those tasks, so all callers can share the one empty instance here.
 
 use crate::ledger::Command;
 use crate::world::World;
@@ -79,7 +80,8 @@ pub(in crate::world) fn build_queue(policy: &QueuePolicy, rng: Rng) -> Box<dyn Q
     queue
 }
 
-/// A policy that an input chose during the run. The ledger refers to it by its index in `World::policy_choices`.
+/// A policy that an input chose during the run. The ledger refers to it by its index in
+/// `World::policy_choices`.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::world) enum PolicyChoice {
     Queue(QueuePolicy),
@@ -100,7 +102,8 @@ impl PolicyChoice {
 }
 
 impl World {
-    /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait at the control plane.
+    /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait
+    /// at the control plane.
     pub(in crate::world) fn local_queue(
         &self,
         ServerId { node, slot }: ServerId,
@@ -132,7 +135,8 @@ impl World {
         self.propose_for_input(Command::SetPolicy { family, choice: number }, None, sink);
     }
 
-    /// Applies a recorded policy change to the active policies and the workers. Returns the emitted event.
+    /// Applies a recorded policy change to the active policies and the workers. Returns the emitted
+    /// event.
     pub(in crate::world) fn note_policy(
         &mut self,
         control: ReplicaId,
@@ -163,7 +167,8 @@ impl World {
         cause
     }
 
-    /// Switches all servers to a new queue discipline. A switch to or from processor sharing preempts all running tasks.
+    /// Switches all servers to a new queue discipline. A switch to or from processor sharing
+    /// preempts all running tasks.
     fn note_queue(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
         let was_sharing = self.active_policies.discipline.shares();
         let rule = Rule::Queue(policy.index() as u8);
@@ -220,7 +225,8 @@ impl World {
         }
     }
 
-    /// Returns the discipline that governs a server's running tasks: its local queue, or the active discipline under late binding.
+    /// Returns the discipline that governs a server's running tasks: its local queue, or the active
+    /// discipline under late binding.
     #[inline]
     pub(in crate::world) fn discipline_of(&self, id: ServerId) -> &dyn QueueDiscipline {
         if self.active_policies.is_late_binding() {

@@ -1,4 +1,5 @@
-//! Preemption from the central queue: running tasks are recalled to free capacity for one that ranks before them.
+//! Preemption from the central queue: running tasks are recalled to free capacity for one that
+//! ranks before them.
 
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -12,7 +13,8 @@ use switchyard_policies::queue::{Held, Item};
 use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
-    /// Recalls running tasks that rank behind the head of the central queue, unless some are being recalled already.
+    /// Recalls running tasks that rank behind the head of the central queue, unless some are being
+    /// recalled already.
     pub(in crate::world) fn preempt_for_head(
         &mut self,
         control: ReplicaId,
@@ -61,7 +63,8 @@ impl World {
         }
     }
 
-    /// Recalls the attempts that a node was running when it was declared dead, since those tasks have been requeued.
+    /// Recalls the attempts that a node was running when it was declared dead, since those tasks
+    /// have been requeued.
     pub(in crate::world) fn recall_orphans(
         &mut self,
         control: ReplicaId,
@@ -90,7 +93,9 @@ impl World {
 }
 
 impl ControlNode {
-    /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None` until its assignment is recorded, since a recall sent before the order would find nothing. The dispatcher then tries again when the next assignment is recorded.
+    /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None`
+    /// until its assignment is recorded, since a recall sent before the order would find nothing.
+    /// The dispatcher then tries again when the next assignment is recorded.
     pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
         let record = self.ledger.get(task).filter(|record| {
             record.status == Some(TaskStatus::Assigned) && record.node == Some(node)
@@ -101,7 +106,9 @@ impl ControlNode {
 }
 
 impl Dispatcher {
-    /// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node: those with the largest queue keys, on the node where the smallest key among them is the largest.
+    /// Returns the indices in `dispatched` of the tasks to recall so that `head` fits on one node:
+    /// those with the largest queue keys, on the node where the smallest key among them is the
+    /// largest.
     fn victims(&self, head: &Item, now: Time) -> Vec<usize> {
         let Self { central_queue, dispatched, nodes, .. } = self;
         let key = |dispatched: &Held| {
@@ -144,7 +151,8 @@ impl Dispatcher {
 }
 
 impl World {
-    /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the new one inspects running tasks.
+    /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
+    /// new one inspects running tasks.
     pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
         self.control_nodes[control.index()].dispatcher.dispatched.clear();
         self.control_nodes[control.index()].dispatcher.recalled.clear();

@@ -1,6 +1,9 @@
 //! Routes: the candidates for a task that not every node may run, with early binding.
 //!
-//! The candidates are the replicas of the task's service, or else nodes. They are limited to those in the task's tier (its source's `nodes`) that hold its shard and are large enough. The balancer receives either kind as a table of nodes. It keeps separate state for each set of candidates, since a single round-robin position would starve some.
+//! The candidates are the replicas of the task's service, or else nodes. They are limited to those
+//! in the task's tier (its source's `nodes`) that hold its shard and are large enough. The balancer
+//! receives either kind as a table of nodes. It keeps separate state for each set of candidates,
+//! since a single round-robin position would starve some.
 
 use crate::world::World;
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -13,7 +16,8 @@ use switchyard_policies::balance::{BalancePolicy, Balancer, NodeState};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{Candidate, CandidateId};
 
-/// Number of candidate sets beyond which sets that differ only by shard or task size share a balancer, whose state may be a table of 100 kB.
+/// Number of candidate sets beyond which sets that differ only by shard or task size share a
+/// balancer, whose state may be a table of 100 kB.
 const SETS_MAX: usize = 64;
 
 /// The location of a task: a node and, for a request to a service, a container on it.
@@ -37,7 +41,8 @@ pub(in crate::world) struct Route {
     pub hosts: Vec<Host>,
     /// Whether some candidate would be eligible if there were no queue limit.
     pub fits_without_queue_limit: bool,
-    /// The candidates that were filled in from the dispatcher's nodes; empty for all. The others count as removed.
+    /// The candidates that were filled in from the dispatcher's nodes; empty for all. The others
+    /// count as removed.
     tier: Vec<NodeId>,
 }
 
@@ -60,7 +65,8 @@ impl Route {
     }
 }
 
-/// Returns the indices of `tier` in a table of `count` candidates, or all indices if `tier` is empty. A new worker is in its tier at once, but in the table only when its join is committed.
+/// Returns the indices of `tier` in a table of `count` candidates, or all indices if `tier` is
+/// empty. A new worker is in its tier at once, but in the table only when its join is committed.
 fn tier_indices(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
     let in_table = tier.iter().map(|node| node.index()).filter(move |index| *index < count);
     in_table.chain(0..if tier.is_empty() { count } else { 0 })
@@ -100,7 +106,8 @@ impl Balancers {
     }
 }
 
-/// The balancer's random streams. A class with candidates of its own has its own, so that tiers do not disturb each other.
+/// The balancer's random streams. A class with candidates of its own has its own, so that tiers do
+/// not disturb each other.
 #[derive(Clone)]
 pub(in crate::world) struct BalancerRngs {
     /// The shared stream, which the first class also uses.
@@ -178,7 +185,8 @@ impl RoutedTasks {
 }
 
 impl World {
-    /// Returns the candidates for a task with the eligible ones marked, or `None` if the dispatcher's node table can be used as it is.
+    /// Returns the candidates for a task with the eligible ones marked, or `None` if the
+    /// dispatcher's node table can be used as it is.
     #[inline]
     pub(in crate::world) fn route_for(
         &mut self,
@@ -253,9 +261,11 @@ impl World {
         Some(route)
     }
 
-    /// Builds a route over the nodes of `tier`, or all nodes if it is empty. Their load excludes requests to their replicas, which wait in other queues.
+    /// Builds a route over the nodes of `tier`, or all nodes if it is empty. Their load excludes
+    /// requests to their replicas, which wait in other queues.
     ///
-    /// Balancers identify nodes by ID, so the table has every node. The previous table, `spare`, is reused to avoid copying the nodes of all other tiers for each task.
+    /// Balancers identify nodes by ID, so the table has every node. The previous table, `spare`, is
+    /// reused to avoid copying the nodes of all other tiers for each task.
     fn node_route(
         &self,
         control: ReplicaId,
@@ -309,7 +319,8 @@ impl World {
         }
     }
 
-    /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts the decision's explanation from candidates to nodes, keeping one candidate per node.
+    /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts
+    /// the decision's explanation from candidates to nodes, keeping one candidate per node.
     #[inline(never)]
     pub(in crate::world) fn follow_route(
         &mut self,

@@ -1,5 +1,5 @@
-//! Animation state: the moving parts of the world, read for every frame, where building a whole view would cost more than
-//! the drawing.
+//! Animation state: the moving parts of the world, read for every frame, where building a whole
+//! view would cost more than the drawing.
 
 use crate::view::{MessageView, SHOWN, TimerView};
 use crate::world::World;
@@ -11,20 +11,23 @@ use switchyard_base::order::sort_by_key;
 use switchyard_consensus::{Alarm, Protocol as _, Term};
 
 impl World {
-    /// Returns all messages in flight. The order is unspecified, but messages keep their relative order while they are in flight.
+    /// Returns all messages in flight. The order is unspecified, but messages keep their relative
+    /// order while they are in flight.
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
         let on_the_wire = self.network.in_flight().filter(|flight| !flight.awaits_resend);
         on_the_wire.map(|flight| self.message_view(flight)).chain(self.consensus_message_views())
     }
 
-    /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running on `node`.
+    /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running
+    /// on `node`.
     pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
         let (server, running) = self.running_on(node, task)?;
         let left = server.remaining(running, self.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }
 
-    /// Returns a control node's election timer if it is set, or else the lease that the node holds or has granted.
+    /// Returns a control node's election timer if it is set, or else the lease that the node holds
+    /// or has granted.
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
         let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
         timer(replica, Alarm::Election).or_else(|| lease(replica))
@@ -37,7 +40,8 @@ impl World {
         on_disk.max(self.control_nodes.get(id.index()).map_or(0, |_| self.term_of(id).0))
     }
 
-    /// Returns the ordinal of a control node's leadership period (term, view or ballot round), counted from 1. The ballots of one round count as one period.
+    /// Returns the ordinal of a control node's leadership period (term, view or ballot round),
+    /// counted from 1. The ballots of one round count as one period.
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
         self.replicated_plane
             .as_ref()

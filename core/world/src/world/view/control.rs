@@ -1,4 +1,5 @@
-//! Builds the view of the control plane: the nodes with their logs and timers, and the messages between them.
+//! Builds the view of the control plane: the nodes with their logs and timers, and the messages
+//! between them.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::{

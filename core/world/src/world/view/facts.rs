@@ -1,4 +1,5 @@
-//! The world's answers to predicates. They are queried after every event, so a view is built only when needed.
+//! The world's answers to predicates. They are queried after every event, so a view is built only
+//! when needed.
 
 use crate::expect::sampled_metric;
 use crate::view::TaskStatus;
@@ -118,7 +119,8 @@ impl Facts for World {
 }
 
 impl World {
-    /// Returns the value of a statistic that views lack. The outer `Option` is `None` for any other metric.
+    /// Returns the value of a statistic that views lack. The outer `Option` is `None` for any other
+    /// metric.
     fn statistic(&self, name: &str) -> Option<Option<f64>> {
         let (group, statistic) = name.rsplit_once('.')?;
         Some(match group.rsplit_once('.')? {

@@ -1,4 +1,5 @@
-//! The log of one control node in memory and on its disk, at any index: a view holds only the last entries in memory.
+//! The log of one control node in memory and on its disk, at any index: a view holds only the last
+//! entries in memory.
 
 use crate::world::World;
 use crate::world::control::host::Process;
@@ -10,7 +11,8 @@ use switchyard_consensus::{Boot, Index, Outbox, Protocol as _, Term};
 #[non_exhaustive]
 pub struct ReplicaLog<'a> {
     replica: &'a Replica,
-    /// The state that a restart would recover. It is present only if the node is down or has unsynced writes.
+    /// The state that a restart would recover. It is present only if the node is down or has
+    /// unsynced writes.
     restarted: Option<Process>,
 }
 
@@ -35,7 +37,8 @@ impl ReplicaLog<'_> {
         Process::stored(&self.replica.disk.storage).last
     }
 
-    /// Returns the index of the last entry that would survive a crash. It is below [`Self::confirmed`] only while the disk confirms writes that it has not persisted.
+    /// Returns the index of the last entry that would survive a crash. It is below
+    /// [`Self::confirmed`] only while the disk confirms writes that it has not persisted.
     pub fn durable(&self) -> Index {
         Process::stored(self.replica.disk.durable()).last
     }

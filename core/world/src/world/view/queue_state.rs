@@ -1,4 +1,5 @@
-//! Per-task state of queue disciplines: details that their visualisations need and that a `View` lacks.
+//! Per-task state of queue disciplines: details that their visualisations need and that a `View`
+//! lacks.
 
 use crate::world::World;
 use crate::world::workers::server::{Running, Server};
@@ -7,7 +8,9 @@ use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_policies::queue::Item;
 
 impl World {
-    /// Returns the current sort key of each of `tasks`, in the discipline's [`switchyard_base::policy::Measure`]. The key is `None` for a task that is neither in the central queue nor waiting, running or doing I/O on `node`.
+    /// Returns the current sort key of each of `tasks`, in the discipline's
+    /// [`switchyard_base::policy::Measure`]. The key is `None` for a task that is neither in the
+    /// central queue nor waiting, running or doing I/O on `node`.
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
         let mut keys = vec![None; tasks.len()];
         let mut missing = tasks.len();
@@ -34,7 +37,8 @@ impl World {
         keys
     }
 
-    /// Returns the full and the remaining time slice of a running task, or `None` if it has no slice.
+    /// Returns the full and the remaining time slice of a running task, or `None` if it has no
+    /// slice.
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.running_on(node, task)?;
         let left = running.slice.map(|_| server.unspent_slice(running, self.now))?;
@@ -46,7 +50,8 @@ impl World {
         Some([discipline.slice(&running.item)?.max(left), left])
     }
 
-    /// Returns the time at which a running task will end if it keeps a processor of `node` to itself at the current speed.
+    /// Returns the time at which a running task will end if it keeps a processor of `node` to
+    /// itself at the current speed.
     pub fn projected_end(&self, node: NodeId, task: TaskId) -> Option<Time> {
         let (server, running) = self.running_on(node, task)?;
         Some(
@@ -55,12 +60,14 @@ impl World {
         )
     }
 
-    /// Returns the time that a task needs to fetch the outputs of its dependencies before it can work on `node`.
+    /// Returns the time that a task needs to fetch the outputs of its dependencies before it can
+    /// work on `node`.
     pub fn fetch_time(&self, node: NodeId, task: TaskId) -> Duration {
         if self.dependencies.is_empty() { Duration::ZERO } else { self.time_to_fetch(task, node) }
     }
 
-    /// Returns how long a task has waited so far: its time in the system minus the time that it ran or did I/O.
+    /// Returns how long a task has waited so far: its time in the system minus the time that it ran
+    /// or did I/O.
     pub fn time_waited(&self, id: TaskId) -> Option<Duration> {
         self.tasks.get(id).map(|task| task.waited(self.now))
     }

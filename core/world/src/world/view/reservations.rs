@@ -7,7 +7,8 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
 impl World {
-    /// Returns each tenant's name and the processors, memory and disk that its running tasks hold. The first entry has an empty name and covers the tasks without a tenant.
+    /// Returns each tenant's name and the processors, memory and disk that its running tasks hold.
+    /// The first entry has an empty name and covers the tasks without a tenant.
     pub fn tenant_holdings(&self) -> Vec<(&str, [f64; 3])> {
         let mut holdings: Vec<_> =
             self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
@@ -37,7 +38,8 @@ impl World {
             .collect()
     }
 
-    /// Returns the number of processors that a task needs and its tenant's index, or `None` if the task ended long ago.
+    /// Returns the number of processors that a task needs and its tenant's index, or `None` if the
+    /// task ended long ago.
     pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
         self.tasks
             .get(task)

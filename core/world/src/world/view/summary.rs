@@ -76,7 +76,8 @@ impl World {
         }
     }
 
-    /// Returns the processor seconds that a worker has used, and those that it has had, since it joined.
+    /// Returns the processor seconds that a worker has used, and those that it has had, since it
+    /// joined.
     #[doc(hidden)]
     pub fn cpu_seconds(&self, worker: NodeId) -> [f64; 2] {
         /// The meters count thousandths of a processor times microseconds.
@@ -148,7 +149,8 @@ impl World {
         }
     }
 
-    /// Returns the total microseconds that tasks have waited, run and done I/O until `at`, assuming no state change before then.
+    /// Returns the total microseconds that tasks have waited, run and done I/O until `at`, assuming
+    /// no state change before then.
     fn task_times(&self, at: Time) -> [f64; 3] {
         self.flow.all_means(at).map(|mean| mean * at.0 as f64)
     }
@@ -161,7 +163,8 @@ impl World {
         }
     }
 
-    /// Records processor usage and client outages up to `now`. It must be called before any state changes at `now`.
+    /// Records processor usage and client outages up to `now`. It must be called before any state
+    /// changes at `now`.
     #[cold]
     pub(in crate::world) fn read_meters(&mut self, now: Time) {
         let mut usage = std::mem::take(&mut self.usage);
@@ -175,7 +178,8 @@ impl World {
         }
     }
 
-    /// Returns the used and available processor time of all workers until `at`, assuming no state change before then.
+    /// Returns the used and available processor time of all workers until `at`, assuming no state
+    /// change before then.
     fn meters(&self, at: Time) -> Meters {
         let add = |sum: Meters, worker: &Worker| {
             let [used, owned] = worker.cpu_meters(at);
@@ -184,7 +188,8 @@ impl World {
         self.workers.iter().fold(Meters::default(), add)
     }
 
-    /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants can be compared.
+    /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants
+    /// can be compared.
     fn fairness(&self, task_fairness: f64) -> f64 {
         let means = self
             .tenant_slowdowns
@@ -194,7 +199,8 @@ impl World {
         if means.clone().count() < 2 { task_fairness } else { jain(means) }
     }
 
-    /// Returns the class and the minimum lateness of each open task that can no longer meet its deadline.
+    /// Returns the class and the minimum lateness of each open task that can no longer meet its
+    /// deadline.
     fn overdue(&self) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
             let due = task.arrival + task.attributes.deadline?;
@@ -312,7 +318,8 @@ impl World {
     fn queue_view(&self, queue: &dyn QueueDiscipline) -> QueueView {
         let mut items = Vec::new();
         if self.active_policies.policies.queue.script().is_some() {
-            // A script's keys are expensive to compute and more precise than integer scores, so use the queue's own order.
+            // A script's keys are expensive to compute and more precise than integer scores, so use
+            // the queue's own order.
             items.extend(queue.first(self.now, usize::MAX).into_iter().map(|item| (0, item)));
         } else {
             queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));

@@ -1,6 +1,9 @@
-//! The container agent of a worker: pulls images, starts, checks, restarts with backoff, and stops containers.
+//! The container agent of a worker: pulls images, starts, checks, restarts with backoff, and stops
+//! containers.
 //!
-//! A worker keeps its containers running by itself: a failed container is restarted after its backoff even if the control plane is unavailable. The control plane knows only the container states that the worker reports. Each container has at most one timer, set to its next event.
+//! A worker keeps its containers running by itself: a failed container is restarted after its
+//! backoff even if the control plane is unavailable. The control plane knows only the container
+//! states that the worker reports. Each container has at most one timer, set to its next event.
 
 mod freeze;
 mod health;
@@ -72,7 +75,8 @@ pub(in crate::world) struct ContainerRun {
     /// The time at which the container fails by itself, or [`Time::NEVER`].
     fails_at: Time,
     pub hung: bool,
-    /// Whether the container is waiting for `serves_at` to become ready. Set only if no health check decides readiness.
+    /// Whether the container is waiting for `serves_at` to become ready. Set only if no health
+    /// check decides readiness.
     is_starting: bool,
     /// The state of each health check, indexed by [`health::Kind`].
     checks: [health::Check; 4],
@@ -140,7 +144,8 @@ impl World {
         self.request_scheduling(node);
     }
 
-    /// Adds a container that is already running and ready when the simulation begins. It must fit on `node`.
+    /// Adds a container that is already running and ready when the simulation begins. It must fit
+    /// on `node`.
     pub(in crate::world) fn host_initial(
         &mut self,
         node: NodeId,
@@ -372,7 +377,8 @@ impl World {
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
     }
 
-    /// Sends the last report of every container to a new leader, which recalls those that should not be on `node`.
+    /// Sends the last report of every container to a new leader, which recalls those that should
+    /// not be on `node`.
     pub(in crate::world) fn repeat_states(
         &mut self,
         node: NodeId,
@@ -386,7 +392,8 @@ impl World {
         }
     }
 
-    /// Handles the acknowledgement of a container's report, and forgets the container if that report was its final one.
+    /// Handles the acknowledgement of a container's report, and forgets the container if that
+    /// report was its final one.
     pub(in crate::world) fn on_state_acked(
         &mut self,
         node: NodeId,

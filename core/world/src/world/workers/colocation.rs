@@ -1,6 +1,7 @@
 //! Colocation of tasks and containers on one worker.
 //!
-//! A container holds its resources indefinitely, so a task that does not fit alongside the containers goes back to the dispatcher.
+//! A container holds its resources indefinitely, so a task that does not fit alongside the
+//! containers goes back to the dispatcher.
 
 use crate::world::World;
 use crate::world::workers::agent::Phase;
@@ -26,13 +27,15 @@ impl World {
         self.workers[id].queue.enqueue(self.now, item, reason);
     }
 
-    /// Returns whether the worker's containers leave too little capacity for `item`. That happens if a container was placed while the task's order was in flight.
+    /// Returns whether the worker's containers leave too little capacity for `item`. That happens
+    /// if a container was placed while the task's order was in flight.
     #[inline]
     pub(in crate::world) fn lacks_capacity(&self, worker: &Worker, item: &Item) -> bool {
         !worker.agent.hosted.is_empty() && !self.fits_beside_containers(worker, &item.demand)
     }
 
-    /// Returns whether `demand` fits on `worker` once its other tasks, and the containers that were ordered to stop, have ended.
+    /// Returns whether `demand` fits on `worker` once its other tasks, and the containers that were
+    /// ordered to stop, have ended.
     #[inline(never)]
     pub(in crate::world) fn fits_beside_containers(
         &self,

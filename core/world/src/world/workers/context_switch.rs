@@ -1,6 +1,7 @@
 //! Context switches: a task has its processors, and starts when the switch is over.
 //!
-//! Until then the task counts as waiting and the processors as idle, as in the textbooks' Gantt charts.
+//! Until then the task counts as waiting and the processors as idle, as in the textbooks' Gantt
+//! charts.
 
 use crate::world::World;
 use crate::world::workers::server::{Running, Server, ServerId};

@@ -31,7 +31,8 @@ impl World {
         (tasks + self.lose_containers(node)) as u32
     }
 
-    /// Suspends a worker's tasks and containers, because it freezes or its speed is about to change.
+    /// Suspends a worker's tasks and containers, because it freezes or its speed is about to
+    /// change.
     pub(in crate::world) fn hold_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.hold_server(id));
         self.hold_containers(node);
@@ -59,7 +60,8 @@ impl World {
         self.disarm_shared(id);
     }
 
-    /// Resumes a server at its current speed, unless its worker is unhealthy or its container hangs.
+    /// Resumes a server at its current speed, unless its worker is unhealthy or its container
+    /// hangs.
     pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
         let worker = &self.workers[id.node.index()];
         let replica = self.replica_at(id);

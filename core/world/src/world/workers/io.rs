@@ -1,8 +1,14 @@
 //! I/O: a running task leaves its processor for a while, and then waits for one again.
 //!
-//! Under early binding, the task returns to its worker's queue. Under late binding, the worker sends it back at once, as at the end of a time slice, so that another task can use the processor; the dispatcher puts it into the central queue when the I/O is done. Meanwhile the task holds no resources on the worker. The duration of an I/O does not depend on what happens to the worker.
+//! Under early binding, the task returns to its worker's queue. Under late binding, the worker
+//! sends it back at once, as at the end of a time slice, so that another task can use the
+//! processor; the dispatcher puts it into the central queue when the I/O is done. Meanwhile the
+//! task holds no resources on the worker. The duration of an I/O does not depend on what happens to
+//! the worker.
 //!
-//! A burst may name a device, which the whole cluster shares. A device serves requests in FIFO order, so a burst's end is known when it is requested, and time in the device's queue counts as I/O. A request is never cancelled.
+//! A burst may name a device, which the whole cluster shares. A device serves requests in FIFO
+//! order, so a burst's end is known when it is requested, and time in the device's queue counts as
+//! I/O. A request is never cancelled.
 
 use crate::world::clients::source::Task;
 use crate::world::network::message::ReturnReason;
@@ -39,7 +45,8 @@ pub(in crate::world) enum IoPlan {
 }
 
 impl IoPlan {
-    /// Returns the work that will remain at the next I/O of a task that now has `left` of its `work` remaining, or zero if it runs to its end first.
+    /// Returns the work that will remain at the next I/O of a task that now has `left` of its
+    /// `work` remaining, or zero if it runs to its end first.
     #[inline]
     pub fn left_at_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
         let done = work.saturating_sub(left);
@@ -77,7 +84,8 @@ fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
 }
 
 impl World {
-    /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or follows all of its work.
+    /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or
+    /// follows all of its work.
     #[inline]
     pub(in crate::world) fn has_leading_or_trailing_io(&self, item: &Item, left: Duration) -> bool {
         let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
@@ -102,7 +110,8 @@ impl World {
     fn note_burst_end(&self, item: &mut Item) {
         if let Some(task) = self.tasks.get(item.task) {
             let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
-            // The discipline sees predicted lengths, so the burst is the same share of the predicted work.
+            // The discipline sees predicted lengths, so the burst is the same share of the
+            // predicted work.
             let burst =
                 u128::from(item.left.get().saturating_sub(rest).0) * u128::from(item.work.0);
             let burst = burst
@@ -130,7 +139,8 @@ impl World {
         self.begin_io(id, item, start_event, sink);
     }
 
-    /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O ends.
+    /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O
+    /// ends.
     fn reserve_io(&mut self, item: &Item) -> Time {
         let burst = |task: &Task| {
             task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(item.left.get()))
@@ -179,7 +189,8 @@ impl World {
         self.request_scheduling(id.node);
     }
 
-    /// Handles the end of a task's I/O. Under early binding, the task returns to its server's queue, or finishes if no work is left.
+    /// Handles the end of a task's I/O. Under early binding, the task returns to its server's
+    /// queue, or finishes if no work is left.
     #[inline(never)]
     pub(in crate::world) fn on_unblock(
         &mut self,
@@ -220,7 +231,8 @@ impl World {
         self.request_scheduling(node);
     }
 
-    /// Makes the dispatcher wait for the I/O of a returned task. With network latency, the I/O may be done already.
+    /// Makes the dispatcher wait for the I/O of a returned task. With network latency, the I/O may
+    /// be done already.
     pub(in crate::world) fn await_io(&mut self, control: ReplicaId, task: TaskId) {
         let Some(until) = self.tasks.get(task).map(|task| task.io_until) else { return };
         self.control_nodes[control.index()].dispatcher.blocked.push((task, until));
@@ -231,7 +243,8 @@ impl World {
         );
     }
 
-    /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the task has lost leadership meanwhile, and the current leader awaits it instead.
+    /// Puts a task whose I/O is done into the central queue. A dispatcher that no longer awaits the
+    /// task has lost leadership meanwhile, and the current leader awaits it instead.
     #[inline(never)]
     pub(in crate::world) fn on_central_unblock(
         &mut self,

@@ -1,6 +1,11 @@
 //! Processor sharing: all tasks of a server run at once, each at the same fraction of full speed.
 //!
-//! A single virtual clock tracks all tasks: the service per task since the server began. A task is done when that value has grown by its work, so an arrival or departure changes only the clock's rate and touches no task. The value is in fixed point, fine enough that rounding errors stay negligible over any run. Simulated time has only whole microseconds, so a task that ends between two is noticed at the later one. Its excess service is credited to the other tasks, as if it had left on time.
+//! A single virtual clock tracks all tasks: the service per task since the server began. A task is
+//! done when that value has grown by its work, so an arrival or departure changes only the clock's
+//! rate and touches no task. The value is in fixed point, fine enough that rounding errors stay
+//! negligible over any run. Simulated time has only whole microseconds, so a task that ends between
+//! two is noticed at the later one. Its excess service is credited to the other tasks, as if it had
+//! left on time.
 
 use crate::world::Timer;
 use crate::world::World;
@@ -14,7 +19,8 @@ use switchyard_trace::trace::{AnySink, Rule};
 /// Number of fractional bits in a fixed-point number of microseconds.
 const FRACTION_BITS: u32 = 32;
 
-/// The remaining work below which a task counts as done. It is 1/65536 of a microsecond and absorbs accumulated rounding errors.
+/// The remaining work below which a task counts as done. It is 1/65536 of a microsecond and absorbs
+/// accumulated rounding errors.
 const SLACK: u128 = 1 << (FRACTION_BITS - 16);
 
 #[derive(Clone, Debug)]
@@ -32,7 +38,8 @@ pub(in crate::world) struct SharingState {
     positions: BTreeMap<RunKey, usize>,
 }
 
-/// A task and its attempt number. A worker that was wrongly declared dead may run two attempts of a task at once.
+/// A task and its attempt number. A worker that was wrongly declared dead may run two attempts of a
+/// task at once.
 type RunKey = (TaskId, u32);
 
 fn key(running: &Running) -> RunKey {
@@ -63,7 +70,8 @@ impl Server {
         self.processor_share = is_enabled.then(share);
     }
 
-    /// Returns whether the server is not suspended and has a task whose end, stop or I/O completion is scheduled.
+    /// Returns whether the server is not suspended and has a task whose end, stop or I/O completion
+    /// is scheduled.
     pub fn has_pending_stop(&self) -> bool {
         let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
@@ -90,7 +98,8 @@ impl Server {
         }
     }
 
-    /// Returns the fraction of full speed at which each task runs, as `(numerator, denominator)`: the CPU that containers leave free divided by the tasks' demand, at most 1.
+    /// Returns the fraction of full speed at which each task runs, as `(numerator, denominator)`:
+    /// the CPU that containers leave free divided by the tasks' demand, at most 1.
     fn speed_ratio(&self) -> (u128, u128) {
         let load = self.load().max(1);
         (load.min(self.free.cpu.into()).into(), load.into())
@@ -113,7 +122,8 @@ impl Server {
         share.served + elapsed / divisor * multiplier + elapsed % divisor * multiplier / divisor
     }
 
-    /// Returns the value of [`SharingState::served`] at which a task is done that starts `now` with `left` work remaining.
+    /// Returns the value of [`SharingState::served`] at which a task is done that starts `now` with
+    /// `left` work remaining.
     pub fn served_target(&self, left: Duration, now: Time) -> u128 {
         self.processor_share
             .as_ref()
@@ -123,12 +133,14 @@ impl Server {
     /// Returns the remaining work of a task under processor sharing.
     pub fn shared_remaining(&self, share: &SharingState, running: &Running, now: Time) -> Duration {
         let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
-        // Clamp, because the goal of a task that is still fetching its input exceeds its remaining work.
+        // Clamp, because the goal of a task that is still fetching its input exceeds its remaining
+        // work.
         Duration(left.div_ceil(1 << FRACTION_BITS) as u64)
             .clamp(running.left_at_io, running.item.left.get())
     }
 
-    /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of service.
+    /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of
+    /// service.
     #[inline]
     pub fn update_served(&mut self, now: Time) {
         if let Some(share) = &self.processor_share {
@@ -184,7 +196,8 @@ impl Server {
         }
     }
 
-    /// Removes a task under processor sharing, and credits any service beyond its goal to the remaining tasks.
+    /// Removes a task under processor sharing, and credits any service beyond its goal to the
+    /// remaining tasks.
     fn remove_shared(&mut self, index: usize, now: Time) -> Running {
         self.update_served(now);
         let (numerator, denominator) = self.speed_ratio();
@@ -228,7 +241,8 @@ impl Server {
 }
 
 impl World {
-    /// Sets the single timer of a processor-sharing server to the time at which its next task stops.
+    /// Sets the single timer of a processor-sharing server to the time at which its next task
+    /// stops.
     #[inline]
     pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
         if self.workers[id].processor_share.is_some() {

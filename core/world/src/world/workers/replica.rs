@@ -1,6 +1,9 @@
 //! Replicas: the servers of containers, and their shares of a worker's processors.
 //!
-//! A replica gets the CPU that its running requests demand, up to its limit. If the worker has less than its replicas demand, they share it in proportion to their CPU requests (weighted max-min fairness, as under Linux's control groups). Plain tasks and jobs keep the CPU that they hold. All requests of a replica slow down equally.
+//! A replica gets the CPU that its running requests demand, up to its limit. If the worker has less
+//! than its replicas demand, they share it in proportion to their CPU requests (weighted max-min
+//! fairness, as under Linux's control groups). Plain tasks and jobs keep the CPU that they hold.
+//! All requests of a replica slow down equally.
 
 use crate::stats::Gauge;
 use crate::world::network::message::ReturnReason;
@@ -14,7 +17,8 @@ use switchyard_base::order::sort_by_key;
 use switchyard_base::pending::Rank;
 use switchyard_trace::trace::AnySink;
 
-/// Minimum time between a worker's refusals. A dispatcher that has not learned of a container's end sends the requests again, and on a network without latency time would never pass.
+/// Minimum time between a worker's refusals. A dispatcher that has not learned of a container's end
+/// sends the requests again, and on a network without latency time would never pass.
 const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
@@ -36,7 +40,8 @@ pub(in crate::world) enum ServingState {
     Serving,
     /// The container accepts requests and answers none.
     Hung,
-    /// The container was ordered to stop. Running requests continue, and the others go back to the dispatcher.
+    /// The container was ordered to stop. Running requests continue, and the others go back to the
+    /// dispatcher.
     Draining,
     /// The container is gone. All its requests go back to the dispatcher and start again.
     Killed,
@@ -70,7 +75,8 @@ impl World {
         })
     }
 
-    /// Returns the server for a request, creating it if needed. It belongs to the container that the dispatcher chose or, if that has ended, to another of the same service.
+    /// Returns the server for a request, creating it if needed. It belongs to the container that
+    /// the dispatcher chose or, if that has ended, to another of the same service.
     #[inline(never)]
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
         let endpoints = self.endpoints_for(task)?;
@@ -138,7 +144,8 @@ impl World {
         }
     }
 
-    /// Marks a container's server as hung or ending. Its requests move in the worker's next scheduling pass, so the dispatcher learns of the end first.
+    /// Marks a container's server as hung or ending. Its requests move in the worker's next
+    /// scheduling pass, so the dispatcher learns of the end first.
     pub(super) fn stop_serving(
         &mut self,
         node: NodeId,

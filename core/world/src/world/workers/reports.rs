@@ -1,8 +1,15 @@
 //! A worker's reports to a replicated control plane, and their retransmission.
 //!
-//! A worker remembers the highest term that it has seen, and refuses orders of earlier terms, which come from a deposed leader. It keeps each report until a leader acknowledges it, and repeats it to the next leader. It ignores a duplicate order with the same attempt number. A crash loses all of this except the term and the `results`, which are on its disk.
+//! A worker remembers the highest term that it has seen, and refuses orders of earlier terms, which
+//! come from a deposed leader. It keeps each report until a leader acknowledges it, and repeats it
+//! to the next leader. It ignores a duplicate order with the same attempt number. A crash loses all
+//! of this except the term and the `results`, which are on its disk.
 //!
-//! While a report is unacknowledged, the worker tries another control node every [`TIMEOUT`]. A follower redirects it to the leader, which costs a round trip. A node that is down does not answer and loses the reports. The worker then returns to its previous leader and stops trying that node. From then on it leaves a leader only when a report has waited [`TIMEOUT`] since it was sent, rather than since the worker's last check.
+//! While a report is unacknowledged, the worker tries another control node every [`TIMEOUT`]. A
+//! follower redirects it to the leader, which costs a round trip. A node that is down does not
+//! answer and loses the reports. The worker then returns to its previous leader and stops trying
+//! that node. From then on it leaves a leader only when a report has waited [`TIMEOUT`] since it
+//! was sent, rather than since the worker's last check.
 
 use crate::world::control::leader_search::LeaderSearch;
 use crate::world::network::link::Envelope;
@@ -26,10 +33,12 @@ const SILENT_BEATS_MAX: u8 = 3;
 /// Maximum number of redirects that a worker follows before it waits for a timeout.
 const REDIRECTS_MAX: u8 = 3;
 
-/// Number of ended attempts that a worker remembers, to recognise duplicate orders after their reports are acknowledged.
+/// Number of ended attempts that a worker remembers, to recognise duplicate orders after their
+/// reports are acknowledged.
 const ACKED_MAX: usize = 64;
 
-/// An unacknowledged report, with the control nodes that it was sent to and the time of its last transmission.
+/// An unacknowledged report, with the control nodes that it was sent to and the time of its last
+/// transmission.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct UnackedReport {
     body: MessageBody,
@@ -49,7 +58,8 @@ pub(in crate::world) struct ReportOutbox {
     pub results: Vec<StoredResult>,
     /// Whether the worker's [`Timer::ResendReports`] is pending.
     has_timer: bool,
-    /// The control node tried last and the previous leader, or `None` once the tried node has answered.
+    /// The control node tried last and the previous leader, or `None` once the tried node has
+    /// answered.
     last_tried: Option<(ReplicaId, ReplicaId)>,
     /// Control nodes that did not answer and have sent nothing since.
     unresponsive: ReplicaSet,
@@ -62,7 +72,8 @@ pub(in crate::world) struct ReportOutbox {
     redirect_count: u8,
     /// Recently ended attempts, newest last.
     ended_attempts: VecDeque<(TaskId, u32)>,
-    /// The highest task of any order so far. An order for a higher one is new, without a search of the queue.
+    /// The highest task of any order so far. An order for a higher one is new, without a search of
+    /// the queue.
     highest_task: Option<TaskId>,
 }
 
@@ -87,7 +98,8 @@ impl ReportOutbox {
         self.search = LeaderSearch::default();
     }
 
-    /// Chooses the control node that gets all reports again when the resend timer fires. Returns `None` if all reports may still be answered.
+    /// Chooses the control node that gets all reports again when the resend timer fires. Returns
+    /// `None` if all reports may still be answered.
     fn choose_resend_target(&mut self, now: Time, node_count: u8) -> Option<ReplicaId> {
         if let Some((tried, previous_leader)) = self.last_tried.take() {
             self.unresponsive = self.unresponsive.with(tried);
@@ -136,7 +148,8 @@ fn attempt_of(body: &MessageBody) -> Option<(TaskId, u32)> {
 }
 
 impl World {
-    /// Sends a worker's report reliably. With a replicated control plane, it is repeated until it is acknowledged.
+    /// Sends a worker's report reliably. With a replicated control plane, it is repeated until it
+    /// is acknowledged.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn send_report(
         &mut self,
@@ -204,7 +217,8 @@ impl World {
         )
     }
 
-    /// Handles a worker's resend timer: repeats the unacknowledged reports if necessary, and sets the timer again.
+    /// Handles a worker's resend timer: repeats the unacknowledged reports if necessary, and sets
+    /// the timer again.
     #[inline(never)]
     pub(in crate::world) fn on_resend_reports(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let node_count = self.control_nodes.len() as u8;
@@ -238,7 +252,8 @@ impl World {
         self.resend_reports(node, |_, _| true, cause, sink);
     }
 
-    /// Switches to `leader` and sends it the reports that it has not been sent yet, since those sent only to another node may be lost.
+    /// Switches to `leader` and sends it the reports that it has not been sent yet, since those
+    /// sent only to another node may be lost.
     #[cold]
     fn adopt_leader(
         &mut self,
@@ -274,7 +289,8 @@ impl World {
         }
     }
 
-    /// Counts a worker's heartbeat. After too many unanswered ones, the worker tries the next control node.
+    /// Counts a worker's heartbeat. After too many unanswered ones, the worker tries the next
+    /// control node.
     #[inline(never)]
     pub(in crate::world) fn count_heartbeat(&mut self, node: NodeId) {
         let node_count = self.control_nodes.len() as u8;
@@ -290,7 +306,8 @@ impl World {
         }
     }
 
-    /// Handles the terms, acknowledgements and redirects in a message from a replicated control plane. Returns whether the message is an order that the worker must carry out.
+    /// Handles the terms, acknowledgements and redirects in a message from a replicated control
+    /// plane. Returns whether the message is an order that the worker must carry out.
     #[inline(never)]
     pub(in crate::world) fn accept_from_leader(
         &mut self,
@@ -388,8 +405,8 @@ impl World {
                 }
                 false
             }
-            // The sender knows no leader, or is a deposed one. That is no answer to a heartbeat, and the real leader will soon
-            // miss this worker.
+            // The sender knows no leader, or is a deposed one. That is no answer to a heartbeat,
+            // and the real leader will soon miss this worker.
             MessageBody::Redirect { .. } | MessageBody::Announce { .. }
                 if outbox.leader == from =>
             {
@@ -403,7 +420,8 @@ impl World {
         }
     }
 
-    /// Returns whether `term` is at least the worker's highest term, and if so adopts it and its leader. Otherwise emits the event that `refusal` builds from the worker's term.
+    /// Returns whether `term` is at least the worker's highest term, and if so adopts it and its
+    /// leader. Otherwise emits the event that `refusal` builds from the worker's term.
     fn is_current_term(
         &mut self,
         node: NodeId,
@@ -429,7 +447,8 @@ impl World {
         true
     }
 
-    /// Returns whether an order is new to the worker. A duplicate of an ended attempt makes it repeat any unacknowledged report. An earlier attempt at the same task is dropped.
+    /// Returns whether an order is new to the worker. A duplicate of an ended attempt makes it
+    /// repeat any unacknowledged report. An earlier attempt at the same task is dropped.
     fn is_new_order(
         &mut self,
         node: NodeId,

@@ -1,6 +1,9 @@
 //! The results that a worker keeps on its disk, in a scenario with `disks.results`.
 //!
-//! A result is written when its task ends and deleted when a leader acknowledges it. A running worker reports from memory. After a crash, it reports the results on its disk before it announces its start, so these tasks are recorded as done and only the others are dispatched again.
+//! A result is written when its task ends and deleted when a leader acknowledges it. A running
+//! worker reports from memory. After a crash, it reports the results on its disk before it
+//! announces its start, so these tasks are recorded as done and only the others are dispatched
+//! again.
 
 use crate::world::World;
 use crate::world::network::message::MessageBody;

@@ -1,6 +1,8 @@
 //! Running tasks on a server: which start, for how long, and what happens when they stop.
 //!
-//! A running task has one timer, set to its end, its next I/O or the end of its time slice, whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or the discipline changes) accounts for the work done so far and sets the timer again.
+//! A running task has one timer, set to its end, its next I/O or the end of its time slice,
+//! whichever comes first. Any change to its rate of progress (its worker freezes or slows down, or
+//! the discipline changes) accounts for the work done so far and sets the timer again.
 
 use crate::world::network::message::{MessageBody, ReturnReason};
 use crate::world::workers::server::{Running, ServerId};
@@ -61,7 +63,8 @@ impl World {
         }
     }
 
-    /// Preempts running tasks that rank behind `head`, if that frees enough capacity for it. Returns whether it did.
+    /// Preempts running tasks that rank behind `head`, if that frees enough capacity for it.
+    /// Returns whether it did.
     #[inline(never)]
     fn preempt(&mut self, id: ServerId, head: &Item, sink: &mut AnySink<'_>) -> bool {
         let now = self.now;
@@ -190,7 +193,8 @@ impl World {
         self.arm_run_timer(id, index);
     }
 
-    /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if that comes first.
+    /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if
+    /// that comes first.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(in crate::world) fn arm_run_timer(&mut self, id: ServerId, index: usize) {
         let server = &self.workers[id];
@@ -200,7 +204,8 @@ impl World {
         }
         let time_to_stop =
             server.time_for(running.item.left.get().saturating_sub(running.left_at_io));
-        // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous arrivals in the same way.
+        // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous
+        // arrivals in the same way.
         let slice_rank = |default_rank| {
             if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice }
         };
@@ -221,7 +226,8 @@ impl World {
         self.workers[id].running[index].timer = timer;
     }
 
-    /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of its slice or context switch.
+    /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
+    /// its slice or context switch.
     #[inline]
     pub(in crate::world) fn on_run_end(
         &mut self,

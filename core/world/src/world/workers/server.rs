@@ -1,7 +1,7 @@
 //! Servers: a queue with the processors that serve it.
 //!
-//! A worker has one server for its plain tasks, and one for each container that serves requests. Disciplines, slices, I/O and
-//! admission see a server, and so cannot tell the two apart.
+//! A worker has one server for its plain tasks, and one for each container that serves requests.
+//! Disciplines, slices, I/O and admission see a server, and so cannot tell the two apart.
 
 use crate::world::workers::context_switch::ContextSwitch;
 use crate::world::workers::io::BlockedTask;
@@ -74,7 +74,8 @@ pub(in crate::world) struct Server {
     /// Timer for the queue's next priority boost.
     pub boost_timer: TimerId,
     pub last_task: Option<TaskId>,
-    /// Thousandths of processors that count as busy although they are free: replicas use them beyond their requests.
+    /// Thousandths of processors that count as busy although they are free: replicas use them
+    /// beyond their requests.
     pub reserved_busy: u32,
     /// Thousandths of processors that are allocated but in a context switch.
     pub switching_cpu: u32,
@@ -86,9 +87,11 @@ pub(in crate::world) struct Server {
 /// A task that runs.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Running {
-    /// The task's queue item. Its `left` and `remaining` are as of `since`, and its `queued` is the time at which it was scheduled.
+    /// The task's queue item. Its `left` and `remaining` are as of `since`, and its `queued` is the
+    /// time at which it was scheduled.
     pub item: Item,
-    /// The time from which the task's work is not yet accounted for. It is in the future during a context switch or an input fetch.
+    /// The time from which the task's work is not yet accounted for. It is in the future during a
+    /// context switch or an input fetch.
     pub since: Time,
     /// The remaining time slice as of `since`.
     pub slice: Option<Duration>,
@@ -210,7 +213,8 @@ impl Server {
         }
     }
 
-    /// Returns the work done on a task since `running.since`, on a processor that it does not share.
+    /// Returns the work done on a task since `running.since`, on a processor that it does not
+    /// share.
     #[inline]
     fn work_done(&self, running: &Running, now: Time) -> Duration {
         let elapsed = now.since(running.since);
@@ -268,7 +272,8 @@ impl Server {
         }
     }
 
-    /// Returns the resources that a running task with `demand` holds. CPU is excluded under processor sharing.
+    /// Returns the resources that a running task with `demand` holds. CPU is excluded under
+    /// processor sharing.
     #[inline]
     pub fn effective_demand(&self, demand: &Resources) -> Resources {
         if self.processor_share.is_some() { demand.without_cpu() } else { *demand }
@@ -302,7 +307,8 @@ impl Server {
         found
     }
 
-    /// Clears the previous discipline's state from running and blocked tasks, after a change of discipline.
+    /// Clears the previous discipline's state from running and blocked tasks, after a change of
+    /// discipline.
     pub fn clear_discipline_state(&mut self) {
         let running = self.running.iter_mut().map(|running| &mut running.item);
         for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
@@ -312,7 +318,8 @@ impl Server {
     }
 }
 
-/// Returns the speed of a server whose worker has `speed` and which gets `cpu_share` millionths of the CPU that its tasks demand.
+/// Returns the speed of a server whose worker has `speed` and which gets `cpu_share` millionths of
+/// the CPU that its tasks demand.
 pub(super) fn throttled_speed(speed: Speed, cpu_share: u64) -> u64 {
     (u64::from(speed.0) * cpu_share / 1_000).max(1)
 }

@@ -1,8 +1,13 @@
-//! Workers: the machines on which servers and containers run, and their handling of messages from the control plane.
+//! Workers: the machines on which servers and containers run, and their handling of messages from
+//! the control plane.
 //!
-//! Under early binding, tasks wait at the worker in the scenario's queue discipline. Under late binding, a worker is only assigned tasks that fit, and any that cannot start at once (because one message overtook another) wait in FCFS order. The time slice then comes from the central discipline, and an expired or recalled task goes back to the dispatcher.
+//! Under early binding, tasks wait at the worker in the scenario's queue discipline. Under late
+//! binding, a worker is only assigned tasks that fit, and any that cannot start at once (because
+//! one message overtook another) wait in FCFS order. The time slice then comes from the central
+//! discipline, and an expired or recalled task goes back to the dispatcher.
 //!
-//! A worker knows nothing of the ledger. Each task carries an attempt number, which the worker repeats in its report. The ledger decides whether that attempt is still current.
+//! A worker knows nothing of the ledger. Each task carries an attempt number, which the worker
+//! repeats in its report. The ledger decides whether that attempt is still current.
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
@@ -32,7 +37,8 @@ pub(in crate::world) struct Worker {
     pub weight: u32,
     /// Price per hour.
     pub price: f64,
-    /// The server for plain tasks. It has the worker's whole capacity, from which containers reserve their resource requests.
+    /// The server for plain tasks. It has the worker's whole capacity, from which containers
+    /// reserve their resource requests.
     pub host_server: Server,
     pub replicas: Vec<ContainerServer>,
     /// The configured speed, without any slowdown.
@@ -41,7 +47,9 @@ pub(in crate::world) struct Worker {
     pub up: bool,
     /// Number of times that the worker has been started.
     pub boot_count: u32,
-    /// Identifier of the queues' random streams: the number of policy choices when the worker's own queue was created. A replica's queue is created later, with its first request, and must not depend on the choices since.
+    /// Identifier of the queues' random streams: the number of policy choices when the worker's own
+    /// queue was created. A replica's queue is created later, with its first request, and must not
+    /// depend on the choices since.
     pub queue_stream: usize,
     pub paused: bool,
     pub removed: bool,
@@ -49,11 +57,14 @@ pub(in crate::world) struct Worker {
     pub inbox: Vec<Envelope>,
     /// Whether the worker is in `World::undecided_workers`.
     pub needs_scheduling: bool,
-    /// Requests that found no container. They are returned in the next scheduling pass. If they were returned at once, the dispatcher could send them again before it has handled the container's end.
+    /// Requests that found no container. They are returned in the next scheduling pass. If they
+    /// were returned at once, the dispatcher could send them again before it has handled the
+    /// container's end.
     pub refused_requests: Vec<Item>,
     /// The earliest time at which `refused_requests` may next be returned.
     pub next_refusal: Time,
-    /// Whether the worker may hold a refused request, or a task that does not fit alongside its containers.
+    /// Whether the worker may hold a refused request, or a task that does not fit alongside its
+    /// containers.
     pub must_recheck_fit: bool,
     /// Whether the timer for the next heartbeat is set.
     pub heartbeat_pending: bool,
@@ -135,7 +146,8 @@ impl Worker {
         self.up && !self.paused && !self.removed
     }
 
-    /// Returns the tasks in a paused worker's inbox. They count as waiting, though its queue discipline has not seen them yet.
+    /// Returns the tasks in a paused worker's inbox. They count as waiting, though its queue
+    /// discipline has not seen them yet.
     pub fn unread_orders(&self) -> impl Iterator<Item = &Item> {
         self.inbox.iter().filter_map(|envelope| match &envelope.body {
             MessageBody::Order { item, .. } => Some(item),
@@ -159,7 +171,8 @@ impl Worker {
         if available > 0 { busy as f64 / available as f64 } else { 0.0 }
     }
 
-    /// Returns the used and the available processor time until `at`, in thousandths of a processor times microseconds.
+    /// Returns the used and the available processor time until `at`, in thousandths of a processor
+    /// times microseconds.
     pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
         let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
         [
@@ -210,7 +223,8 @@ impl World {
             .map(move |slot| ServerId { node, slot })
     }
 
-    /// Returns the first server of `node` for which `find` returns a value, together with that value.
+    /// Returns the first server of `node` for which `find` returns a value, together with that
+    /// value.
     pub(in crate::world) fn find_in_servers<T>(
         &self,
         node: NodeId,
@@ -326,7 +340,8 @@ impl World {
         }
     }
 
-    /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed container is lost.
+    /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed
+    /// container is lost.
     pub(in crate::world) fn send_back(
         &mut self,
         id: ServerId,

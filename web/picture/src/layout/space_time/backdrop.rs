@@ -39,7 +39,8 @@ impl TaskClasses {
     }
 }
 
-/// Returns the intervals of all lanes. They cover one extra window length on each side of `window`, because time advances before they are recomputed.
+/// Returns the intervals of all lanes. They cover one extra window length on each side of `window`,
+/// because time advances before they are recomputed.
 pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let from = Time(window.from.0.saturating_sub(window.span.0));
@@ -112,7 +113,8 @@ pub enum LaneState {
     Run(ClassId, TaskId),
 }
 
-/// Returns the sender's term at the time that the message `line` was sent. Messages between control nodes are coloured by this term.
+/// Returns the sender's term at the time that the message `line` was sent. Messages between control
+/// nodes are coloured by this term.
 pub fn term_of(intervals: &[Interval], line: &Line) -> Option<u64> {
     let row = line.rows.0;
     let sent = line.times.0;

@@ -1,4 +1,5 @@
-//! The contents of the space-time diagram in a time range: messages between lanes, and events on each lane.
+//! The contents of the space-time diagram in a time range: messages between lanes, and events on
+//! each lane.
 
 use super::plan::{Rows, Window};
 use switchyard::clock::Time;
@@ -81,7 +82,8 @@ impl Marks {
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
         let mut marks =
             Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
-        // Add each message once: at its delivery or drop if that is in the window, and otherwise at its send event.
+        // Add each message once: at its delivery or drop if that is in the window, and otherwise at
+        // its send event.
         let base = first.0.saturating_sub(LOOK_BACK);
         let mut ended = vec![false; (end.0 - base) as usize];
         for event in trace.since(first).take((end.0 - first.0) as usize) {

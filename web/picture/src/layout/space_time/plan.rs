@@ -49,7 +49,8 @@ pub struct Window {
 }
 
 impl Window {
-    /// Returns a window around `now`. If `in_steps` is set (for reduced motion), the window advances by quarters of its length.
+    /// Returns a window around `now`. If `in_steps` is set (for reduced motion), the window
+    /// advances by quarters of its length.
     pub fn around(now: Time, span: Duration, in_steps: bool) -> Self {
         let left = now.0.saturating_sub((span.0 as f64 * NOW_FRACTION) as u64);
         let quarter = (span.0 / 4).max(1);
@@ -62,13 +63,15 @@ impl Window {
         self.from + self.span
     }
 
-    /// Returns the position of `at` as a fraction of the width. The result is outside 0 to 1 for times outside the window.
+    /// Returns the position of `at` as a fraction of the width. The result is outside 0 to 1 for
+    /// times outside the window.
     pub fn fraction(&self, at: Time) -> f64 {
         (at.0 as f64 - self.from.0 as f64) / self.span.0.max(1) as f64
     }
 }
 
-/// Returns the index in [`SPANS`] of a window length that shows a readable number of the events in `trace`.
+/// Returns the index in [`SPANS`] of a window length that shows a readable number of the events in
+/// `trace`.
 pub fn best_span_index(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
     let Some((first, last)) = times.filter(|_| trace.len() > SHORT_TRACE_EVENTS) else {
@@ -105,7 +108,8 @@ pub struct Rows {
 }
 
 impl Rows {
-    /// Creates a lane for each participant of the run. Only the first [`WORKERS_MAX`] workers and the `selected` one are included.
+    /// Creates a lane for each participant of the run. Only the first [`WORKERS_MAX`] workers and
+    /// the `selected` one are included.
     pub fn new(frame: &Frame, selected: Option<NodeId>) -> Self {
         let view = &frame.view;
         let mut rows = Self::default();

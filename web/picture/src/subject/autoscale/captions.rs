@@ -1,4 +1,5 @@
-//! The caption and the text description of the autoscaling picture. The caption is the first applicable one of several candidates.
+//! The caption and the text description of the autoscaling picture. The caption is the first
+//! applicable one of several candidates.
 
 use super::cards::{metric_name, reason};
 use super::model::{Model, Scaler, format_delay};
@@ -159,7 +160,8 @@ fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     Some(StageCaption { text: summary, detail: ordered_nodes_text(model) })
 }
 
-/// Returns a caption about a spot node with a termination notice, or else about the latest node that was ordered, added or removed.
+/// Returns a caption about a spot node with a termination notice, or else about the latest node
+/// that was ordered, added or removed.
 fn node_event_caption(model: &Model) -> Option<StageCaption> {
     let frame = model.frame;
     let trace = model.frame.trace();

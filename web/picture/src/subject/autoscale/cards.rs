@@ -1,4 +1,5 @@
-//! The top row of the autoscaling picture: the steps of the control loop, or else metrics of the node pools or of the services.
+//! The top row of the autoscaling picture: the steps of the control loop, or else metrics of the
+//! node pools or of the services.
 
 use super::model::{Model, Scaler, colour, format_delay};
 use crate::numbers::{format_decimal, format_trimmed};
@@ -162,7 +163,8 @@ fn service_card(lang: Lang, service: &ServiceView) -> Card {
     }
 }
 
-/// Draws the steps of the control loop: load, measure, decide and act. In a narrow row, the formula card replaces the measurement card.
+/// Draws the steps of the control loop: load, measure, decide and act. In a narrow row, the formula
+/// card replaces the measurement card.
 fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let lang = model.lang;
     let (row, below) = area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0);
@@ -240,7 +242,8 @@ pub fn reason(lang: Lang, scaler: Scaler, decision: ScalingTurn) -> Option<Strin
     })
 }
 
-/// Draws the arrow back from the last step, with a dot that arrives when the next measurement is due.
+/// Draws the arrow back from the last step, with a dot that arrives when the next measurement is
+/// due.
 fn draw_return(
     svg: &mut SvgBuilder,
     model: &Model,
@@ -348,7 +351,8 @@ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
     )
 }
 
-/// Draws the card with the scaling formula. Without a `title` it is the only card, and also shows the desired and ready replicas.
+/// Draws the card with the scaling formula. Without a `title` it is the only card, and also shows
+/// the desired and ready replicas.
 fn draw_formula(
     svg: &mut SvgBuilder,
     model: &Model,

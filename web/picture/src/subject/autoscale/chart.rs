@@ -1,4 +1,5 @@
-//! The charts of the autoscaling picture: load and containers over time, or nodes and their price, and the total cost.
+//! The charts of the autoscaling picture: load and containers over time, or nodes and their price,
+//! and the total cost.
 
 use super::model::Model;
 use crate::chart::line::{LineChart, Series};
@@ -12,7 +13,8 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 type Points = Vec<(Time, f64)>;
 
-/// The index of the desired replicas among the lines of [`ElasticView::trend`]. The next constants index its other lines.
+/// The index of the desired replicas among the lines of [`ElasticView::trend`]. The next constants
+/// index its other lines.
 const DESIRED: usize = 0;
 const READY: usize = 1;
 const NODES: usize = 2;
@@ -77,7 +79,8 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
     values.map(|(value, index)| (Time(index * elastic.trend.width.0), f64::from(*value)))
 }
 
-/// Returns the lines for the desired and ready containers. They are summed over all autoscaled services, so the load is included only if there is exactly one.
+/// Returns the lines for the desired and ready containers. They are summed over all autoscaled
+/// services, so the load is included only if there is exactly one.
 fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled = || {
         model.frame.view.services.iter().filter(|service| {
@@ -102,7 +105,8 @@ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)
     lines
 }
 
-/// Returns the lines for the number of nodes and their hourly price, which is the slope of the total cost.
+/// Returns the lines for the number of nodes and their hourly price, which is the slope of the
+/// total cost.
 fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let bill = sampled(model, elastic, BILL, 0.0);
     let hours = elastic.trend.width.as_secs_f64() / 3_600.0;

@@ -1,4 +1,5 @@
-//! The knob of the autoscaling picture: the adjustable setting that causes or cures the behaviour that the scenario shows.
+//! The knob of the autoscaling picture: the adjustable setting that causes or cures the behaviour
+//! that the scenario shows.
 
 use super::model::format_delay;
 use crate::numbers::format_trimmed;

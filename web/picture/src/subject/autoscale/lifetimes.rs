@@ -1,4 +1,5 @@
-//! A chart of container lifetimes, read from the trace. It shows versions replacing each other and restart back-offs doubling.
+//! A chart of container lifetimes, read from the trace. It shows versions replacing each other and
+//! restart back-offs doubling.
 
 use super::model::{Model, colour, format_delay};
 use crate::chart::Scale;

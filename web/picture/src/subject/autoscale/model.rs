@@ -58,7 +58,8 @@ impl<'a> Model<'a> {
         self.frame.view.workers.iter().filter(|node| node.health != Health::Removed)
     }
 
-    /// Formats `amount` in the currency of the display language. Prices in a scenario have no particular currency.
+    /// Formats `amount` in the currency of the display language. Prices in a scenario have no
+    /// particular currency.
     pub fn format_money(&self, amount: f64) -> String {
         self.lang.fill(Text::AutoscaleMoney, &[&format_decimal(amount, 2)])
     }
@@ -84,7 +85,8 @@ impl<'a> Model<'a> {
         ticks::timeline_end(view.now.max(min_end)).min(view.until)
     }
 
-    /// Returns whether `container` is warming up, during which the autoscaler treats it as fully busy regardless of its load.
+    /// Returns whether `container` is warming up, during which the autoscaler treats it as fully
+    /// busy regardless of its load.
     pub fn is_warming(&self, container: &ContainerView) -> bool {
         let is_new = container.status == ContainerStatus::Ready && container.since > Time::ZERO;
         let age = self.frame.view.now.since(container.since);
@@ -94,7 +96,8 @@ impl<'a> Model<'a> {
                 .is_some_and(|it| it.service.id == container.service && age < it.spec.warm_up)
     }
 
-    /// Returns the maximum number of containers and the minimum number of ready ones during a rolling update of `service`.
+    /// Returns the maximum number of containers and the minimum number of ready ones during a
+    /// rolling update of `service`.
     pub fn rollout_bounds(&self, service: &ServiceView) -> [String; 2] {
         let spec = self.scenario.services.get(service.id.index());
         let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));

@@ -1,6 +1,8 @@
-//! Draws containers as tiles grouped by node, with further groups for unplaced containers and for nodes being provisioned.
+//! Draws containers as tiles grouped by node, with further groups for unplaced containers and for
+//! nodes being provisioned.
 //!
-//! The groups wrap into lines, using the largest tile size that fits. If none fits, all containers form one group.
+//! The groups wrap into lines, using the largest tile size that fits. If none fits, all containers
+//! form one group.
 
 use super::model::{Model, colour};
 use crate::parts::{centred_label, label, pending_style, small_style, text_width};
@@ -282,7 +284,8 @@ fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
 }
 
-/// Returns the label for a container's state, a symbol to use if the label does not fit, the tile's style, and the text colour.
+/// Returns the label for a container's state, a symbol to use if the label does not fit, the tile's
+/// style, and the text colour.
 fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Style, Colour) {
     let version_colour = colour(container.service, container.version);
     let pale = Style::fill(version_colour).fill_opacity(0.15).edge(version_colour, 1.5);

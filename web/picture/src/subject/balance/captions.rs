@@ -1,4 +1,5 @@
-//! The caption and the text description of the load balancing picture: the last decision or worker event, the state of the queues, and the final result.
+//! The caption and the text description of the load balancing picture: the last decision or worker
+//! event, the state of the queues, and the final result.
 
 use super::columns::{is_ejected, unavailable_reason, visible_workers, worker_label};
 use super::reason::{Reason, balancer_name};
@@ -14,7 +15,8 @@ use switchyard::trace::{Event, EventKind, Incident, Part};
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::Font;
 
-/// The real seconds for which a worker or policy event takes precedence over decisions in the caption.
+/// The real seconds for which a worker or policy event takes precedence over decisions in the
+/// caption.
 const CAPTION_SECONDS: u64 = 3;
 /// The number of characters after which a caption is truncated.
 const CAPTION_CHARS_MAX: usize = 125;
@@ -64,7 +66,8 @@ pub fn truncate_caption(sentence: &str) -> String {
     }
 }
 
-/// Returns a sentence about work left unfinished at the end of the run, unless it was merely in progress.
+/// Returns a sentence about work left unfinished at the end of the run, unless it was merely in
+/// progress.
 pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let unfinished = (frame.side == StageSide::Shown)
         .then(|| frame.session().world().progress().unfinished)??;

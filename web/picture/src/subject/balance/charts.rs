@@ -1,4 +1,5 @@
-//! The charts of the load balancing picture: the latency histogram, and the history of decisions or of the central queue.
+//! The charts of the load balancing picture: the latency histogram, and the history of decisions or
+//! of the central queue.
 
 use super::columns::visible_workers;
 use super::reason::{arm_of, arms};
@@ -96,7 +97,8 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let end_bucket = bucket(baseline.last().map_or(last.0, |bar| bar.0.max(last.0))).round() + 1.0;
     let first_bucket =
         (bucket(first.0).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
-    // Use fractions rather than counts, because the baseline run is complete and the current one may not be.
+    // Use fractions rather than counts, because the baseline run is complete and the current one
+    // may not be.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
         let total = bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>();
@@ -235,7 +237,8 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
     }
 }
 
-/// Draws a row for each name, with its share of the decisions. Returns the plot area and the row height.
+/// Draws a row for each name, with its share of the decisions. Returns the plot area and the row
+/// height.
 fn tracks(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

@@ -1,4 +1,5 @@
-//! Draws the workers side by side, each below its queue, and the routes to those that the load balancer's last decision considered.
+//! Draws the workers side by side, each below its queue, and the routes to those that the load
+//! balancer's last decision considered.
 
 use super::reason::Reason;
 use super::recent::RecentPicks;
@@ -31,7 +32,8 @@ struct Shape {
     marked: Option<TaskId>,
 }
 
-/// Returns at most `max_count` workers to draw, in order. Those for which `is_important` is true are preferred, and the first of the others fill the rest.
+/// Returns at most `max_count` workers to draw, in order. Those for which `is_important` is true
+/// are preferred, and the first of the others fill the rest.
 pub fn visible_workers(
     frame: &Frame,
     max_count: usize,
@@ -87,7 +89,8 @@ pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
     )
 }
 
-/// Draws the worker columns. `source` is the point at which the routes leave the balancer, if one is drawn.
+/// Draws the worker columns. `source` is the point at which the routes leave the balancer, if one
+/// is drawn.
 pub fn draw(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -169,7 +172,8 @@ pub fn draw(
     }
 }
 
-/// Draws a line with the number of omitted workers, if any. Returns the area that remains for the columns.
+/// Draws a line with the number of omitted workers, if any. Returns the area that remains for the
+/// columns.
 fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
     let present =
         canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
@@ -181,7 +185,8 @@ fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize)
     Area { height: area.height - LINE_HEIGHT, ..area }
 }
 
-/// Draws the route from the balancer to the column at `x`. The route curves until the y `straight`, and then runs down to `end`.
+/// Draws the route from the balancer to the column at `x`. The route curves until the y `straight`,
+/// and then runs down to `end`.
 fn route(
     svg: &mut SvgBuilder,
     source: Option<(f64, f64)>,
@@ -213,7 +218,8 @@ fn route(
     }
 }
 
-/// Draws a worker's score above its column. The runner-up's score moves aside to avoid an overlap; other scores are omitted if they do not fit.
+/// Draws a worker's score above its column. The runner-up's score moves aside to avoid an overlap;
+/// other scores are omitted if they do not fit.
 fn score(
     svg: &mut SvgBuilder,
     band: Area,
@@ -251,7 +257,8 @@ fn score(
     }
 }
 
-/// Draws the names below the columns, in two rows if one is too tight, and notes on how workers differ. Returns their height.
+/// Draws the names below the columns, in two rows if one is too tight, and notes on how workers
+/// differ. Returns their height.
 fn column_labels(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -298,7 +305,8 @@ fn column_labels(
     height
 }
 
-/// Returns notes on what distinguishes `worker`, most serious first, each in a long and a short form.
+/// Returns notes on what distinguishes `worker`, most serious first, each in a long and a short
+/// form.
 fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     let view = &canvas.frame.view;
     let mut notes = Vec::new();
@@ -356,7 +364,8 @@ impl Shape {
         }
     }
 
-    /// Draws the queue length and a block for each waiting task, or a single bar if the blocks would be too thin.
+    /// Draws the queue length and a block for each waiting task, or a single bar if the blocks
+    /// would be too thin.
     fn queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else {
             return;

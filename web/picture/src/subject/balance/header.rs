@@ -1,4 +1,5 @@
-//! The top of the load balancing picture: the arrivals or the central queue, the balancer, and the comparison behind its last decision.
+//! The top of the load balancing picture: the arrivals or the central queue, the balancer, and the
+//! comparison behind its last decision.
 
 use super::reason::{Reason, balancer_name};
 use super::recent::RecentPicks;
@@ -72,7 +73,8 @@ pub fn draw(
     ((balancer_box.middle().0, balancer_box.bottom()), rest)
 }
 
-/// Draws the balancer's box with the name of the current policy, or of the canary policy if that made the decision shown.
+/// Draws the balancer's box with the name of the current policy, or of the canary policy if that
+/// made the decision shown.
 fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let current_key = canvas.frame.view.balance_policy.key;
     let decided =

@@ -1,4 +1,5 @@
-//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule, the number of choices or workers, early or late binding, or else the balancer.
+//! The knob (adjustable setting) of the load balancing picture: a parameter of a self-healing rule,
+//! the number of choices or workers, early or late binding, or else the balancer.
 
 use super::reason::balancer_name;
 use crate::numbers::format_trimmed;
@@ -39,7 +40,8 @@ pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&s
     Knob::categorical(lang.translate(label), scenario.policies.balance.key(), presets, choice)
 }
 
-/// Returns a knob for one parameter of the scenario's balancer, which leaves the other parameters unchanged.
+/// Returns a knob for one parameter of the scenario's balancer, which leaves the other parameters
+/// unchanged.
 pub fn balancer_param_knob(
     scenario: &Scenario,
     label: &str,
@@ -61,7 +63,8 @@ fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
     }
 }
 
-/// Returns `policy` with `param` set to `value`. A parameter accepts either integers or reals, so both are tried.
+/// Returns `policy` with `param` set to `value`. A parameter accepts either integers or reals, so
+/// both are tried.
 fn with_param<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
     let mut policy = policy.clone();
     let _ = policy
@@ -103,7 +106,8 @@ fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     })?
 }
 
-/// Returns the knob for a scenario with a central queue: the number of workers if the load fluctuates, and otherwise the choice between one queue and many.
+/// Returns the knob for a scenario with a central queue: the number of workers if the load
+/// fluctuates, and otherwise the choice between one queue and many.
 fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     let sources = &scenario.workload;

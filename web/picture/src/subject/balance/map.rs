@@ -1,6 +1,8 @@
-//! A map of the regions, the latencies between them, and the destinations of each region's recent tasks.
+//! A map of the regions, the latencies between them, and the destinations of each region's recent
+//! tasks.
 //!
-//! If all regions have coordinates, they are drawn to scale on a grid of meridians and parallels. Otherwise they are arranged on an ellipse.
+//! If all regions have coordinates, they are drawn to scale on a grid of meridians and parallels.
+//! Otherwise they are arranged on an ellipse.
 
 use super::columns::unavailable_reason;
 use super::recent::RecentPicks;
@@ -48,7 +50,8 @@ struct LabelRequest {
 }
 
 impl<'a> Map<'a> {
-    /// Builds the map. Returns `None` unless the workers are in several regions and there are at most `REGIONS_MAX`.
+    /// Builds the map. Returns `None` unless the workers are in several regions and there are at
+    /// most `REGIONS_MAX`.
     pub fn from_frame(frame: &'a Frame) -> Option<Self> {
         let session = frame.session();
         let mut regions = Vec::new();
@@ -203,7 +206,8 @@ impl<'a> Map<'a> {
         lines
     }
 
-    /// Draws the geographic grid and returns the regions' positions, or returns `None` if a region has no coordinates.
+    /// Draws the geographic grid and returns the regions' positions, or returns `None` if a region
+    /// has no coordinates.
     fn on_globe(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
         let locations: Vec<Point> =
             self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
@@ -253,7 +257,8 @@ impl Region<'_> {
         self.classes.first().map_or(Colour::Strong, |class| Colour::class(class.0))
     }
 
-    /// Draws the region as a disc with its workers. The outline thickens with `local_share`, the fraction of its tasks that stay in the region.
+    /// Draws the region as a disc with its workers. The outline thickens with `local_share`, the
+    /// fraction of its tasks that stay in the region.
     fn draw(
         &self,
         svg: &mut SvgBuilder,
@@ -296,7 +301,8 @@ impl Region<'_> {
     }
 }
 
-/// Returns the region named `name`, adding it if necessary. Returns `None` if there would be too many.
+/// Returns the region named `name`, adding it if necessary. Returns `None` if there would be too
+/// many.
 fn find_or_insert<'a, 'b>(
     regions: &'b mut Vec<Region<'a>>,
     name: &str,

@@ -1,4 +1,5 @@
-//! Explains a load balancer's decision from the scores in the trace, in the terms of the balancer that recorded them.
+//! Explains a load balancer's decision from the scores in the trace, in the terms of the balancer
+//! that recorded them.
 
 use super::recent::Pick;
 use crate::frame::Frame;
@@ -19,7 +20,8 @@ pub struct Reason {
     pub sentence: String,
 }
 
-/// The texts for a balancer that compares scores: the sentence template, the template for a worker's label, and the score formatter.
+/// The texts for a balancer that compares scores: the sentence template, the template for a
+/// worker's label, and the score formatter.
 type ComparisonTexts = (Text, Option<Text>, fn(Lang, i64) -> String);
 
 impl Reason {
@@ -74,7 +76,8 @@ pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
     name_of_key::<Balance>(lang, key)
 }
 
-/// Returns the names of the balancers among which the multi-armed bandit chooses. Empty for any other balancer.
+/// Returns the names of the balancers among which the multi-armed bandit chooses. Empty for any
+/// other balancer.
 pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
     let view = &frame.view.balance_policy;
     let params =
@@ -97,7 +100,8 @@ pub fn arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
 
 fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
     let ratio = |_: Lang, score: i64| format_trimmed(score as f64 / 1e3, 2);
-    // Peak EWMA gives a worker that has tasks but has never replied a penalty greater than any real duration.
+    // Peak EWMA gives a worker that has tasks but has never replied a penalty greater than any real
+    // duration.
     let time = |lang: Lang, score: i64| match score.unsigned_abs() {
         micros @ 0..LONGEST => format_duration(Duration(micros)),
         _ => lang.translate(Text::BalanceNoReply).to_owned(),
@@ -122,7 +126,8 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
     })
 }
 
-/// Explains a decision by comparing the chosen worker with the runner-up. Returns `None` if there is no other candidate.
+/// Explains a decision by comparing the chosen worker with the runner-up. Returns `None` if there
+/// is no other candidate.
 fn from_comparison(
     frame: &Frame,
     lang: Lang,

@@ -26,7 +26,8 @@ pub struct Pick {
 }
 
 impl Pick {
-    /// Returns the eligible workers that the balancer considered, with their scores. The chosen one comes first.
+    /// Returns the eligible workers that the balancer considered, with their scores. The chosen one
+    /// comes first.
     pub fn candidates(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
         let eligible = trace
@@ -113,7 +114,8 @@ impl RecentPicks {
         recent
     }
 
-    /// Returns the decision to show, which is normally the latest. During playback each one is held for a real second, so that it can be read.
+    /// Returns the decision to show, which is normally the latest. During playback each one is held
+    /// for a real second, so that it can be read.
     pub fn shown_pick(&self, frame: &Frame) -> Option<&Pick> {
         let now = frame.view.now.0;
         let hold_micros = if frame.playing { frame.speed.simulated_micros(1).max(1) } else { 1 };

@@ -39,7 +39,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
 }
 
-/// Formats a duration rounded down to tenths of a second (unless it is shorter), so that the text changes slowly enough to read.
+/// Formats a duration rounded down to tenths of a second (unless it is shorter), so that the text
+/// changes slowly enough to read.
 fn format_rounded(span: Duration) -> String {
     format_duration(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
@@ -85,7 +86,8 @@ fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<Opinion> {
         .collect()
 }
 
-/// Describes how the members' opinions are divided or, for heartbeats, how long the monitor will wait.
+/// Describes how the members' opinions are divided or, for heartbeats, how long the monitor will
+/// wait.
 fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let name = truncate_name(&model.focus.name);
     let opinions = opinions(frame, model);

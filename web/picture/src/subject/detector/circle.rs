@@ -1,4 +1,6 @@
-//! Draws the members of a failure detector on a circle. Heartbeats go to the monitor in the centre; in SWIM and gossip the monitor is an ordinary member. A ring around a member fills as its timeout elapses.
+//! Draws the members of a failure detector on a circle. Heartbeats go to the monitor in the centre;
+//! in SWIM and gossip the monitor is an ordinary member. A ring around a member fills as its
+//! timeout elapses.
 
 use super::lanes::{ALIVE, StateStyle};
 use super::model::{DetectorModel, Method, is_down};
@@ -35,7 +37,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let radius_y = inner.height / 2.0;
     let has_hub = model.method == Method::Heartbeats;
     let count = (model.drawn_workers.len() + usize::from(!has_hub)) as f64;
-    // Offset the members so that none starts directly above the central monitor, where the ellipse is flattest.
+    // Offset the members so that none starts directly above the central monitor, where the ellipse
+    // is flattest.
     let first = if has_hub { 0.5 } else { 1.0 };
     let seat = |(index, worker): (usize, &&'_ WorkerView)| {
         let angle = TAU * (index as f64 + first) / count;
@@ -109,7 +112,8 @@ impl Circle<'_> {
         [lerp(from, to, share), lerp(to, from, share)]
     }
 
-    /// Draws an arrow for each contact between members in the current period, and the messages in flight.
+    /// Draws an arrow for each contact between members in the current period, and the messages in
+    /// flight.
     fn traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
         let now = self.canvas.frame.view.now;
         let method = self.model.method;
@@ -207,7 +211,8 @@ impl Circle<'_> {
         }
     }
 
-    /// Returns the label below `member`, the label's style, and the elapsed fraction of the member's timeout.
+    /// Returns the label below `member`, the label's style, and the elapsed fraction of the
+    /// member's timeout.
     fn state(&self, member: Option<&WorkerView>) -> Option<(String, StateStyle, f64)> {
         let canvas = self.canvas;
         let focus = self.model.focus;
@@ -320,7 +325,8 @@ impl Circle<'_> {
     }
 }
 
-/// Draws the fraction `share` of the outline of a disc centred on the origin, clockwise from the top.
+/// Draws the fraction `share` of the outline of a disc centred on the origin, clockwise from the
+/// top.
 fn ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
     let radius_x = disc.width / 2.0;
     let radius_y = disc.height / 2.0;

@@ -1,4 +1,5 @@
-//! Plots the failure detector's suspicion of the focused worker between heartbeats, and the threshold at which the worker is declared dead.
+//! Plots the failure detector's suspicion of the focused worker between heartbeats, and the
+//! threshold at which the worker is declared dead.
 
 use super::circle::heart;
 use super::model::DetectorModel;
@@ -86,7 +87,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     beats(svg, canvas, model, silences.iter().map(|silence| silence[0].0).collect(), scale);
 }
 
-/// Draws a heart below the plot for each heartbeat received and a hollow one for each that is overdue, and then the time axis.
+/// Draws a heart below the plot for each heartbeat received and a hollow one for each that is
+/// overdue, and then the time axis.
 fn beats(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

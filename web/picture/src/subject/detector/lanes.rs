@@ -1,4 +1,5 @@
-//! State timelines of a failure detector: each member's opinion of one worker, and the verdicts on all workers.
+//! State timelines of a failure detector: each member's opinion of one worker, and the verdicts on
+//! all workers.
 
 use super::draw_title;
 use super::model::{DetectorModel, Method};
@@ -71,7 +72,8 @@ impl StateStyle {
 
 pub struct Lane {
     pub name: String,
-    /// The state changes in chronological order. Each state lasts until the next, and the last one until now.
+    /// The state changes in chronological order. Each state lasts until the next, and the last one
+    /// until now.
     pub changes: Vec<(Time, StateStyle)>,
 }
 
@@ -154,7 +156,8 @@ pub fn draw_legend(
     draw_title(svg, area, title)
 }
 
-/// Marks the times at which the focused worker failed and was declared dead, with labels in the 16 pixels above the plot.
+/// Marks the times at which the focused worker failed and was declared dead, with labels in the 16
+/// pixels above the plot.
 pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale: Scale) {
     let failed = model
         .fault()
@@ -197,7 +200,8 @@ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale
     }
 }
 
-/// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all consider it dead.
+/// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all
+/// consider it dead.
 pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let world = recent_events::world(canvas.frame);
     let now = canvas.frame.view.now;
@@ -268,7 +272,8 @@ pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
         let mut changes =
             vec![(Time::ZERO, StateStyle::of_verdict(false, state[IS_DECLARED_DEAD]))];
         for (at, kind, is_active) in transitions {
-            // A worker that recovers is considered dead a little longer, which is not a false alarm.
+            // A worker that recovers is considered dead a little longer, which is not a false
+            // alarm.
             let has_recovered = kind == IS_DOWN && !is_active && state[IS_DECLARED_DEAD];
             state[kind] = is_active;
             changes

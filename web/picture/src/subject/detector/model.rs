@@ -1,4 +1,5 @@
-//! The model of the failure detection picture: the focused worker, the failures so far, and the detector's verdicts.
+//! The model of the failure detection picture: the focused worker, the failures so far, and the
+//! detector's verdicts.
 
 use crate::frame::Frame;
 use crate::subject::recent_events::{self, Fault};
@@ -25,7 +26,8 @@ pub struct DetectorModel<'a> {
     pub policy: &'a DetectPolicy,
     pub method: Method,
     pub period: Duration,
-    /// The worker that the picture focuses on: the most recently failed worker that is still down; otherwise the one that last failed or was declared dead; otherwise the first.
+    /// The worker that the picture focuses on: the most recently failed worker that is still down;
+    /// otherwise the one that last failed or was declared dead; otherwise the first.
     pub focus: &'a WorkerView,
     /// The first few workers, always including `focus`.
     pub drawn_workers: Vec<&'a WorkerView>,

@@ -84,7 +84,9 @@ pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
     messages
 }
 
-/// Returns the three steps of the latest SWIM probe of the focused worker: the direct ping, the requests to other members, and their indirect pings. A probe whose direct ping went unanswered is preferred.
+/// Returns the three steps of the latest SWIM probe of the focused worker: the direct ping, the
+/// requests to other members, and their indirect pings. A probe whose direct ping went unanswered
+/// is preferred.
 pub fn probe<'a>(messages: &'a [Message], model: &DetectorModel) -> [Vec<&'a Message>; 3] {
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + model.period;

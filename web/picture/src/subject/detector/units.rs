@@ -1,4 +1,5 @@
-//! Draws a redundant service: its units in their zones, their recent history, and the availability with other numbers of spares.
+//! Draws a redundant service: its units in their zones, their recent history, and the availability
+//! with other numbers of spares.
 
 use super::draw_title;
 use super::lanes::{self, Lane, StateStyle};
@@ -221,7 +222,8 @@ fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     );
 }
 
-/// Draws the state timelines of the service and its first units, over a period in which a few dozen failures are expected.
+/// Draws the state timelines of the service and its first units, over a period in which a few dozen
+/// failures are expected.
 pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
     let units = all(canvas.frame);
@@ -297,7 +299,8 @@ fn day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     }
 }
 
-/// Draws a bar of the availability, in nines, for each number of spares. The current number's bar is solid.
+/// Draws a bar of the availability, in nines, for each number of spares. The current number's bar
+/// is solid.
 pub fn draw_spare_options(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

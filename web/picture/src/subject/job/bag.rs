@@ -1,4 +1,5 @@
-//! Draws a bag of independent tasks in order of arrival, each as a column whose height shows its work.
+//! Draws a bag of independent tasks in order of arrival, each as a column whose height shows its
+//! work.
 
 use super::model::Model;
 use super::tile::{State, draw_title};
@@ -88,7 +89,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
 }
 
-/// Returns columns for the latest tasks and, if the scenario lists only a few tasks, for those that have not arrived yet.
+/// Returns columns for the latest tasks and, if the scenario lists only a few tasks, for those that
+/// have not arrived yet.
 fn columns(model: &Model) -> Vec<Column> {
     let session = model.frame.session();
     let view = &model.frame.view;

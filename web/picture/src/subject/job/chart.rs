@@ -1,4 +1,5 @@
-//! The Gantt chart of a job, with a lane for each processor. The job's key metric and its stragglers (slow tasks, which may race a speculative copy) are drawn beside or below it.
+//! The Gantt chart of a job, with a lane for each processor. The job's key metric and its
+//! stragglers (slow tasks, which may race a speculative copy) are drawn beside or below it.
 
 use super::model::{Model, RunningTask, Shape};
 use super::straggler;
@@ -80,7 +81,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     time_labels(svg, scale, body.bottom(), recent.now, &round_times(scale));
 }
 
-/// Returns the index of the first lane of each node that fits within `max_lanes`, followed by the total number of their lanes.
+/// Returns the index of the first lane of each node that fits within `max_lanes`, followed by the
+/// total number of their lanes.
 fn lane_offsets(workers: &[WorkerView], max_lanes: usize) -> Vec<usize> {
     let mut lane_count = 0;
     let bottoms = workers.iter().map(|worker| {
@@ -98,7 +100,8 @@ fn node_label(worker: &WorkerView) -> String {
     }
 }
 
-/// Returns the time that the axis should reach: the projected end of the running tasks, and at least the earliest possible end of the job.
+/// Returns the time that the axis should reach: the projected end of the running tasks, and at
+/// least the earliest possible end of the job.
 fn horizon(model: &Model) -> Time {
     let session = model.frame.session();
     let view = &model.frame.view;

@@ -1,4 +1,5 @@
-//! Draws a task graph from left to right, with its critical path. A graph that is too large for its area is summarised as a column for each level.
+//! Draws a task graph from left to right, with its critical path. A graph that is too large for its
+//! area is summarised as a column for each level.
 
 use super::model::{Model, Vertex};
 use super::tile::{State, draw_title};
@@ -10,7 +11,8 @@ use crate::subject::lanes::duration_label;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
-/// The maximum total number of boxes, edges, and lanes (the gaps through which edges cross a level).
+/// The maximum total number of boxes, edges, and lanes (the gaps through which edges cross a
+/// level).
 const PARTS_MAX: usize = 400;
 /// The number of boxes up to which they are clickable.
 const CLICKABLE_MAX: usize = 24;
@@ -78,7 +80,8 @@ fn state((_, progress): &Vertex) -> State {
     State::from_status(progress.status, progress.running, progress.free)
 }
 
-/// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large or its boxes would be too small.
+/// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large
+/// or its boxes would be too small.
 fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     let dependencies =
         |(vertex, _): &Vertex| vertex.after.iter().map(|index| *index as usize).collect();
@@ -145,7 +148,8 @@ fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     centred_label(svg, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
 }
 
-/// Draws a column for each level or group of levels, with a height proportional to its number of tasks. Finished tasks are stacked below running ones.
+/// Draws a column for each level or group of levels, with a height proportional to its number of
+/// tasks. Finished tasks are stacked below running ones.
 fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);

@@ -1,4 +1,5 @@
-//! The knob (adjustable setting) of the job picture. It controls whatever decides the makespan: speculation, placement, the order of tasks, or the speed of a node.
+//! The knob (adjustable setting) of the job picture. It controls whatever decides the makespan:
+//! speculation, placement, the order of tasks, or the speed of a node.
 
 use crate::numbers::format_trimmed;
 use crate::subject::knob::{Choice, Knob};

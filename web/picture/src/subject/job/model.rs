@@ -7,7 +7,8 @@ use switchyard::clock::{Duration, Time};
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::view::{BatchView, Health, JobTask, TaskView, VertexProgress, VertexView};
 
-/// The maximum number of tasks drawn as a graph. A larger graph is drawn as independent tasks, because the simulator recomputes its levels on every query.
+/// The maximum number of tasks drawn as a graph. A larger graph is drawn as independent tasks,
+/// because the simulator recomputes its levels on every query.
 const VERTICES_MAX: usize = 1_000;
 /// The maximum number of nodes that are searched for stragglers.
 const NODES_MAX: usize = 256;
@@ -42,7 +43,8 @@ pub struct Model<'a> {
     pub frame: &'a Frame,
     pub lang: Lang,
     pub shape: Shape<'a>,
-    /// The stragglers: first those with a copy, and within each group the latest projected end first.
+    /// The stragglers: first those with a copy, and within each group the latest projected end
+    /// first.
     pub stragglers: Vec<Straggler<'a>>,
     /// The number of tasks, excluding speculative copies.
     pub total: u64,

@@ -1,4 +1,5 @@
-//! The stages of batch jobs: a tile for each task and a barrier between stages, or a bar for each stage.
+//! The stages of batch jobs: a tile for each task and a barrier between stages, or a bar for each
+//! stage.
 
 use super::model::Model;
 use super::tile::{State, draw_title, meter, stage_colour};
@@ -34,7 +35,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) 
     }
 }
 
-/// Returns each stage's fraction of the space. It grows with the square root of the number of tasks, so that a small stage still fits its title.
+/// Returns each stage's fraction of the space. It grows with the square root of the number of
+/// tasks, so that a small stage still fits its title.
 fn shares(job: &BatchJobView) -> Vec<f64> {
     let size = |stage: &BatchStageView| f64::from(stage.tasks).sqrt() + 2.0;
     let total: f64 = job.stages.iter().map(size).sum();
@@ -101,7 +103,8 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
     }
 }
 
-/// Draws the title and task tiles of a stage, in a run with a single job. Returns the area of the tiles.
+/// Draws the title and task tiles of a stage, in a run with a single job. Returns the area of the
+/// tiles.
 fn tiles(
     svg: &mut SvgBuilder,
     model: &Model,

@@ -9,7 +9,8 @@ use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
-/// Draws both progress bars. `area` must be at least 34 pixels high, and a title is added if it is at least 54.
+/// Draws both progress bars. `area` must be at least 34 pixels high, and a title is added if it is
+/// at least 54.
 pub fn draw(svg: &mut SvgBuilder, model: &Model, straggler: &Straggler, mut area: Area) {
     let lang = model.lang;
     if area.height >= 54.0 {

@@ -1,4 +1,5 @@
-//! Draws a task as a tile, which looks the same in task graphs, stages and bags of independent tasks.
+//! Draws a task as a tile, which looks the same in task graphs, stages and bags of independent
+//! tasks.
 
 use crate::parts::{heading_style, label, small_style, text_width};
 use crate::text::Text;

@@ -14,7 +14,8 @@ use switchyard::trace::{Event, EventKind, Site};
 use switchyard::view::Health;
 use switchyard_diagram::svg::Colour;
 
-/// The number of entries by which a follower may lag under a workload without being reported as behind.
+/// The number of entries by which a follower may lag under a workload without being reported as
+/// behind.
 const NORMAL_LAG: u64 = 8;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -109,7 +110,8 @@ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     Some(StageCaption { text: lang.fill(Text::LogsCaptionViolated, &[&description]), detail })
 }
 
-/// Describes the most important recent event. In a run without a workload little else happens, so the last event stays in the caption.
+/// Describes the most important recent event. In a run without a workload little else happens, so
+/// the last event stays in the caption.
 fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let trace = frame.trace();
     let view = &frame.view;
@@ -138,7 +140,8 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     Some(headline(frame, lang, event))
 }
 
-/// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a workload causes it constantly, and more for rarer events.
+/// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a
+/// workload causes it constantly, and more for rarer events.
 fn weight(event: &Event) -> u8 {
     match &event.kind {
         EventKind::Disk(_)
@@ -182,7 +185,8 @@ pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
     }
 }
 
-/// Returns the most important note about a log. The colour distinguishes damage, repair, a difference from the leader, and the normal state.
+/// Returns the most important note about a log. The colour distinguishes damage, repair, a
+/// difference from the leader, and the normal state.
 pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
     let node = row.node;
     let with_number = |text, number: u64| lang.fill(text, &[&number.to_string()]);

@@ -83,7 +83,8 @@ pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
     for (column, (first, last)) in
         table.columns.iter().enumerate().filter(|(_, (_, last))| *last > snapshot_end)
     {
-        // A column that spans several indexes shows its first entry. If the snapshot covers part of it, only its right half is used.
+        // A column that spans several indexes shows its first entry. If the snapshot covers part of
+        // it, only its right half is used.
         let index = (snapshot_end + 1).max(*first);
         let mut cell_area = table.cell_area(area, column);
         if index > *first {

@@ -1,11 +1,14 @@
-//! Chooses the columns of the table of replicated logs. Indexes at which logs end, diverge or are corrupted get their own columns, as do their neighbours. Each range in between is folded into one column.
+//! Chooses the columns of the table of replicated logs. Indexes at which logs end, diverge or are
+//! corrupted get their own columns, as do their neighbours. Each range in between is folded into
+//! one column.
 
 use super::model::Logs;
 
 /// The first and last log index of a column. They differ if the column is folded.
 pub type Column = (u64, u64);
 
-/// Returns at most `max_columns` columns that cover every index from 1 to the end of the longest log.
+/// Returns at most `max_columns` columns that cover every index from 1 to the end of the longest
+/// log.
 pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
     let last_index = logs.last_index.max(logs.violation_range.map_or(0, |(_, last)| last));
     if last_index <= max_columns as u64 {
@@ -27,7 +30,8 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
         );
         anchors.extend((row.durable < row.confirmed).then_some(row.durable + 1));
     }
-    // Always show the last few indexes. Up-to-date logs end there, so the columns do not change with every message.
+    // Always show the last few indexes. Up-to-date logs end there, so the columns do not change
+    // with every message.
     anchors.extend((0..(max_columns as u64 / 4).max(1)).map(|back| last_index - back));
     anchors.extend(logs.rows.iter().flat_map(|row| [row.last, row.conflict.unwrap_or(0)]));
     anchors.extend(logs.leader().map(|leader| leader.snapshot_index));

@@ -28,7 +28,8 @@ impl Table<'_> {
         strip.cell(column, [self.columns.len(), 1], 0.0)
     }
 
-    /// Returns the x at which the entries up to `index` end. For an index inside a column that spans several indexes, that is the column's middle.
+    /// Returns the x at which the entries up to `index` end. For an index inside a column that
+    /// spans several indexes, that is the column's middle.
     pub fn x_after(&self, index: u64) -> f64 {
         let halves: usize = self
             .columns

@@ -1,4 +1,5 @@
-//! A snapshot of the replicated logs: the extent of each in memory and on disk, where it diverges from the leader's, and what was lost.
+//! A snapshot of the replicated logs: the extent of each in memory and on disk, where it diverges
+//! from the leader's, and what was lost.
 
 use crate::frame::{Frame, StageSide};
 use switchyard::consensus::raft::Why;
@@ -23,14 +24,16 @@ pub struct Logs<'a> {
     pub last_index: u64,
     /// The first and last index affected by the first safety violation.
     pub violation_range: Option<(u64, u64)>,
-    /// Whether the entries in `violation_range` were committed and a leader was then elected without them.
+    /// Whether the entries in `violation_range` were committed and a leader was then elected
+    /// without them.
     pub is_lost: bool,
 }
 
 /// The log of one control node. Invariant: `durable <= confirmed`.
 pub struct Row<'a> {
     pub node: &'a ControlView,
-    /// The full log. It is `None` if the frame does not show the session's current state, in which case only the summary in `node` is available.
+    /// The full log. It is `None` if the frame does not show the session's current state, in which
+    /// case only the summary in `node` is available.
     log: Option<ReplicaLog<'a>>,
     /// The last index that exists only in the snapshot.
     pub snapshot_index: u64,
@@ -83,7 +86,8 @@ impl<'a> Logs<'a> {
         self.rows.get(self.leader?)
     }
 
-    /// Returns the leader that `row` must follow, or `None` if there is none, it is the node itself, or it has an earlier term.
+    /// Returns the leader that `row` must follow, or `None` if there is none, it is the node
+    /// itself, or it has an earlier term.
     pub fn leader_of(&self, row: &Row) -> Option<&Row<'a>> {
         let replica = &row.node.replica;
         self.leader().filter(|it| {
@@ -96,7 +100,8 @@ impl<'a> Logs<'a> {
         self.leader_of(row)?.node.replica.peers.iter().find(|peer| peer.id == row.node.id)
     }
 
-    /// Returns the most common term at `index`, and the number of logs that have it or a snapshot that covers it.
+    /// Returns the most common term at `index`, and the number of logs that have it or a snapshot
+    /// that covers it.
     pub fn copies(&self, index: u64) -> Option<(Term, usize)> {
         let terms: Vec<_> = self.rows.iter().filter_map(|row| row.term(index)).collect();
         let count = |term: &Term| (*term, terms.iter().filter(|other| *other == term).count());
@@ -186,7 +191,9 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Returns the range of indexes affected by a safety violation. If a new leader lacks committed entries, the violation names the last one, and the votes for that leader show where its log ended.
+/// Returns the range of indexes affected by a safety violation. If a new leader lacks committed
+/// entries, the violation names the last one, and the votes for that leader show where its log
+/// ended.
 fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
     let violation = frame.view.broken.filter(|violation| violation.index > Index::ZERO)?;
     let trace = frame.trace();

@@ -1,4 +1,5 @@
-//! Draws one node's row in the table of replicated logs: its label, its strips of cells, its commit mark and a note.
+//! Draws one node's row in the table of replicated logs: its label, its strips of cells, its commit
+//! mark and a note.
 
 use super::captions;
 use super::cell::{self, Store};
@@ -66,7 +67,8 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     }
 }
 
-/// Draws a disc with the node's term and a crown if it is the leader, followed by its name and role as far as they fit.
+/// Draws a disc with the node's term and a crown if it is the leader, followed by its name and role
+/// as far as they fit.
 fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: Area) {
     let node = row.node;
     let canvas = table.canvas;
@@ -128,7 +130,8 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     }
 }
 
-/// Marks the commit index, and the index at which the leader probes for the last common entry. `label_height` is the space for their labels below the strips.
+/// Marks the commit index, and the index at which the leader probes for the last common entry.
+/// `label_height` is the space for their labels below the strips.
 fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_height: f64) {
     let canvas = table.canvas;
     let y = strips.bottom() + 13.0;

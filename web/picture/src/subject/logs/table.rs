@@ -1,4 +1,5 @@
-//! Draws the table of replicated logs: its layout, its header and footer, and the partitions and messages that cross its rows.
+//! Draws the table of replicated logs: its layout, its header and footer, and the partitions and
+//! messages that cross its rows.
 
 use super::columns;
 use super::grid::Table;
@@ -166,7 +167,8 @@ impl Table<'_> {
         }
     }
 
-    /// Draws the snapshots and repair copies in flight. Appends are drawn only in runs without a workload, because they would otherwise flicker.
+    /// Draws the snapshots and repair copies in flight. Appends are drawn only in runs without a
+    /// workload, because they would otherwise flicker.
     fn transfers(&self, svg: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
         for message in view.messages.iter().filter(|message| !message.lost) {

@@ -1,4 +1,5 @@
-//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the fair or guaranteed share.
+//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a
+//! share of the cluster compared with the fair or guaranteed share.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour};
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
@@ -80,7 +81,8 @@ fn class_rows(model: &Model) -> Vec<Row> {
     model.frame.view.classes.iter().take(ROWS_MAX).map(row).collect()
 }
 
-/// Returns the mean wait in seconds of the waiting and running tasks of `class`. Used while the class has no completed task.
+/// Returns the mean wait in seconds of the waiting and running tasks of `class`. Used while the
+/// class has no completed task.
 fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     let view = &model.frame.view;
     let waiting = view.central.tasks.iter().map(|task| (task, view.now));
@@ -120,7 +122,8 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
     lang.fill(text, &[&format_seconds(job.turnaround.unwrap_or_default())])
 }
 
-/// Returns a row for each tenant. The bar is always the tenant's dominant (largest) share, which reveals resources that the queue discipline ignores.
+/// Returns a row for each tenant. The bar is always the tenant's dominant (largest) share, which
+/// reveals resources that the queue discipline ignores.
 fn tenant_rows(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let holdings = model.world.tenant_holdings();

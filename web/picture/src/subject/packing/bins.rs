@@ -1,6 +1,8 @@
 //! Draws nodes as bins, with the queue in front of them. Height represents processors.
 //!
-//! If tasks request memory, each block begins at the upper right corner of the previous one. The free capacity is then one rectangle in the bin's corner, and a task fits exactly when its block fits into that rectangle.
+//! If tasks request memory, each block begins at the upper right corner of the previous one. The
+//! free capacity is then one rectangle in the bin's corner, and a task fits exactly when its block
+//! fits into that rectangle.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, fits, job_colour};
 use crate::numbers::{format_percent, format_trimmed};
@@ -10,13 +12,15 @@ use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The maximum number of blocks over all bins. Tasks beyond a bin's share of this limit are merged into one block.
+/// The maximum number of blocks over all bins. Tasks beyond a bin's share of this limit are merged
+/// into one block.
 const BLOCKS_MAX: usize = 200;
 const BINS_MAX: usize = 20;
 /// The minimum width of a bin, including its gap.
 const SLOT_WIDTH_MIN: f64 = 19.0;
 
-/// Returns the part of `area` in which blocks are drawn. Space is left above for the heading and for a task that overflows its bin, and below for the node names.
+/// Returns the part of `area` in which blocks are drawn. Space is left above for the heading and
+/// for a task that overflows its bin, and below for the node names.
 pub fn blocks_area(area: Area) -> Area {
     let (above, below) = if area.height < 200.0 { (22.0, 18.0) } else { (46.0, 36.0) };
     Area::new(area.x, area.y + above, area.width, (area.height - above - below).max(1.0))
@@ -142,7 +146,8 @@ impl Bin<'_> {
             .fold(1.0, f64::min)
     }
 
-    /// Returns the rectangle for the resources `amount` when stacked on top of the resources `below`.
+    /// Returns the rectangle for the resources `amount` when stacked on top of the resources
+    /// `below`.
     fn block_area(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
         let fraction = |resources: [f64; 3], resource: usize| {
             resources[resource] / self.node.capacity[resource].max(EPSILON)
@@ -176,7 +181,8 @@ impl Bin<'_> {
         svg.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], style);
     }
 
-    /// Draws the node's name and, below it, the node's utilisation and any distinguishing health, speed or price.
+    /// Draws the node's name and, below it, the node's utilisation and any distinguishing health,
+    /// speed or price.
     fn draw_name(&self, svg: &mut SvgBuilder, area: Area) {
         let lang = self.model.lang;
         let node = self.node;
@@ -213,7 +219,8 @@ impl Bin<'_> {
         }
     }
 
-    /// Draws up to `max_blocks` blocks and merges the rest. Capacity held by gangs goes at the bottom, because it stays while tasks come and go.
+    /// Draws up to `max_blocks` blocks and merges the rest. Capacity held by gangs goes at the
+    /// bottom, because it stays while tasks come and go.
     fn draw_blocks(&self, svg: &mut SvgBuilder, max_blocks: usize) {
         let model = self.model;
         let mut below = [0.0; 3];
@@ -330,7 +337,8 @@ impl Bin<'_> {
         }
     }
 
-    /// Draws `task`, which does not fit, where it would be stacked. The block is clipped at the top of `bounds` and at the next bin.
+    /// Draws `task`, which does not fit, where it would be stacked. The block is clipped at the top
+    /// of `bounds` and at the next bin.
     fn draw_overflow(&self, svg: &mut SvgBuilder, task: &TaskView, bounds: Area, gap: f64) {
         self.draw_hatching(svg);
         let unclipped = self.block_area(self.allocated(), task.demand);
@@ -377,7 +385,8 @@ pub fn draw_name_and_note(
     svg.text(x, y + 14.0, TextStyle::new(12.0, Colour::Text).middle(), note);
 }
 
-/// Draws the waiting tasks in columns, each as tall as it would be in a bin. The head of the queue is at the bottom, next to the bins.
+/// Draws the waiting tasks in columns, each as tall as it would be in a bin. The head of the queue
+/// is at the bottom, next to the bins.
 pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let queue = &model.frame.view.central;
     let queue_area = blocks_area(area);

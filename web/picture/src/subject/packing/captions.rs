@@ -1,4 +1,5 @@
-//! The caption and the text description of the packing picture. The first applicable caption of several candidates is used.
+//! The caption and the text description of the packing picture. The first applicable caption of
+//! several candidates is used.
 
 use super::bars;
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, format_processors};
@@ -95,7 +96,8 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
         .fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
 }
 
-/// Returns a caption if tasks can never finish. `World::progress` scans all tasks, so it is called only when the run is over or may be deadlocked.
+/// Returns a caption if tasks can never finish. `World::progress` scans all tasks, so it is called
+/// only when the run is over or may be deadlocked.
 fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
@@ -278,7 +280,8 @@ fn shares(model: &Model) -> Option<String> {
     })
 }
 
-/// Describes a team that is waiting while below its guaranteed share, or else the most deeply nested team that is above its guaranteed share.
+/// Describes a team that is waiting while below its guaranteed share, or else the most deeply
+/// nested team that is above its guaranteed share.
 fn guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
     let specs = &model.session.scenario().batch.as_ref()?.jobs;

@@ -1,4 +1,5 @@
-//! Draws gangs (groups of tasks that must start together) that acquire capacity one member at a time: a card for each of two gangs, and arrows that show which waits for which.
+//! Draws gangs (groups of tasks that must start together) that acquire capacity one member at a
+//! time: a card for each of two gangs, and arrows that show which waits for which.
 
 use super::model::{CPU, Model, job_colour};
 use super::{bars, bins};
@@ -69,7 +70,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     }
 }
 
-/// Returns up to two gangs to show, in scenario order. Gangs that hold capacity are preferred, and finished jobs are picked last.
+/// Returns up to two gangs to show, in scenario order. Gangs that hold capacity are preferred, and
+/// finished jobs are picked last.
 fn shown_gangs(model: &Model) -> Vec<Gang> {
     let specs = model.session.scenario().batch.iter().flat_map(|batch| &batch.jobs);
     let gang = |(job, spec): (usize, &BatchJob)| {
@@ -88,7 +90,8 @@ fn shown_gangs(model: &Model) -> Vec<Gang> {
     gangs
 }
 
-/// Draws a "waits for" arrow between two cards. It passes above the bins when pointing right, and below them when pointing left.
+/// Draws a "waits for" arrow between two cards. It passes above the bins when pointing right, and
+/// below them when pointing left.
 fn draw_arc(svg: &mut SvgBuilder, model: &Model, [gang, other]: [&Gang; 2], [from, to]: [Area; 2]) {
     let colour = job_colour(gang.job);
     let start = from.middle().0;
@@ -195,7 +198,8 @@ fn draw_tiles(svg: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area
     }
 }
 
-/// Draws the numbers of held and missing members, and below them the missing members, each as tall as it would be in a bin.
+/// Draws the numbers of held and missing members, and below them the missing members, each as tall
+/// as it would be in a bin.
 fn draw_shortfall(
     svg: &mut SvgBuilder,
     model: &Model,

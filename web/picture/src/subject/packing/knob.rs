@@ -1,4 +1,5 @@
-//! The packing picture's knob, a control that lets the user choose the policy that allocates capacity.
+//! The packing picture's knob, a control that lets the user choose the policy that allocates
+//! capacity.
 
 use crate::subject::{Choice, Knob};
 use crate::text::{Lang, Text, name_of_key};
@@ -32,7 +33,8 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             )
         }
         (None, current @ ("easy" | "conservative")) => {
-            // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to another picture.
+            // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to
+            // another picture.
             let has_cpu_demand = |source: &Source| {
                 source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some()
             };
@@ -95,7 +97,8 @@ fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
     )
 }
 
-/// Returns the knob for fair sharing among tenants. A key that ends in `+` denotes the discipline with `reclaim` enabled.
+/// Returns the knob for fair sharing among tenants. A key that ends in `+` denotes the discipline
+/// with `reclaim` enabled.
 fn tenant_knob(queue: &QueuePolicy, lang: Lang) -> Knob {
     let current =
         format!("{}{}", queue.key(), if queue.keyed_values().flag("reclaim") { "+" } else { "" });

@@ -11,7 +11,8 @@ use switchyard::view::{BatchJobView, GangView, Health, SHOWN, TaskView, WorkerVi
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
-/// The tolerance for comparing resource amounts. Amounts are multiples of 0.001, so a smaller difference is a rounding error.
+/// The tolerance for comparing resource amounts. Amounts are multiples of 0.001, so a smaller
+/// difference is a rounding error.
 pub const EPSILON: f64 = 1e-4;
 
 /// The index of processors in an array of resource amounts.
@@ -115,7 +116,8 @@ impl<'a> Model<'a> {
         class_name(self.lang, &self.session.scenario().title, name).to_owned()
     }
 
-    /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
+    /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else
+    /// of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
         match self.world.job_task(task).map(|task| task.indices()[0]) {
@@ -131,7 +133,8 @@ impl<'a> Model<'a> {
         (!self.nodes.iter().any(|node| fits(first.demand, self.free(node)))).then_some(first)
     }
 
-    /// Returns the reservations, earliest first. Teams' reservations are omitted, because that picture focuses on their guarantees.
+    /// Returns the reservations, earliest first. Teams' reservations are omitted, because that
+    /// picture focuses on their guarantees.
     pub fn reservations(&self) -> Vec<Reservation<'a>> {
         let waiting = || self.frame.view.central.tasks.iter();
         let task_reservation = |(id, start)| {
@@ -186,7 +189,8 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
     }
 }
 
-/// Returns whether any task requests memory. This reads the scenario, not the current tasks, so that bins keep their shape during a run.
+/// Returns whether any task requests memory. This reads the scenario, not the current tasks, so
+/// that bins keep their shape during a run.
 fn asks_for_memory(scenario: &Scenario) -> bool {
     let listed = scenario
         .workload

@@ -1,6 +1,9 @@
-//! A Gantt chart of the processors: past tasks, running tasks up to their predicted ends, and reservations.
+//! A Gantt chart of the processors: past tasks, running tasks up to their predicted ends, and
+//! reservations.
 //!
-//! The simulation only counts a node's processors and does not identify them. The chart gives each task the lowest free ones, so its bar may be split into several pieces. A reservation may take processors of any node.
+//! The simulation only counts a node's processors and does not identify them. The chart gives each
+//! task the lowest free ones, so its bar may be split into several pieces. A reservation may take
+//! processors of any node.
 
 use super::model::{CPU, EPSILON, Model};
 use crate::chart::Scale;
@@ -15,7 +18,8 @@ use switchyard::order::Sort as _;
 use switchyard::view::{Outcome, Span, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The step by which the window of laid-out spans advances. The window holds one to two times this many of the latest spans, and bars move only when it advances.
+/// The step by which the window of laid-out spans advances. The window holds one to two times this
+/// many of the latest spans, and bars move only when it advances.
 const SPAN_WINDOW_STEP: usize = 300;
 const PIECES_MAX: usize = 260;
 
@@ -24,7 +28,8 @@ pub struct Bar {
     pub start: Time,
     /// The end time, which is a prediction if it is in the future.
     pub end: Time,
-    /// Ranges of processors, numbered across all nodes: the allowed range before `lay_out`, and the assigned ranges afterwards.
+    /// Ranges of processors, numbered across all nodes: the allowed range before `lay_out`, and the
+    /// assigned ranges afterwards.
     pub pieces: Vec<(f64, f64)>,
     processors: f64,
     colour: Colour,
@@ -176,7 +181,8 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     bars
 }
 
-/// Returns the spans that have started by this frame. The result is empty for the compared branch, whose spans the session does not record.
+/// Returns the spans that have started by this frame. The result is empty for the compared branch,
+/// whose spans the session does not record.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
     let all_spans = if model.frame.side == StageSide::Shown { model.session.spans() } else { &[] };
     &all_spans[..all_spans.partition_point(|span| span.started < model.frame.view.next)]
@@ -187,7 +193,8 @@ fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
     Time(from.0.saturating_add((remaining.0 as f64 / speed.max(EPSILON)) as u64))
 }
 
-/// Assigns each bar the lowest free range of processors that is large enough, or else splits it over as many ranges as it needs.
+/// Assigns each bar the lowest free range of processors that is large enough, or else splits it
+/// over as many ranges as it needs.
 fn lay_out(bars: &mut [Bar]) {
     let mut taken: Vec<(f64, f64, Time)> = Vec::new();
     for bar in bars {
@@ -217,7 +224,8 @@ fn lay_out(bars: &mut [Bar]) {
     }
 }
 
-/// Returns the time range to show: the whole run while its bars fit into `width`, and after that a sliding window.
+/// Returns the time range to show: the whole run while its bars fit into `width`, and after that a
+/// sliding window.
 fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     let view = &model.frame.view;
     let count = spans(model).len() as u64;

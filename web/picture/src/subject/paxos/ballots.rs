@@ -1,4 +1,5 @@
-//! Draws the verdict (whether a value is chosen) and the "ladder": a list with one row for each Paxos ballot, the latest on top.
+//! Draws the verdict (whether a value is chosen) and the "ladder": a list with one row for each
+//! Paxos ballot, the latest on top.
 
 use super::captions;
 use super::decree::{Attempt, Decree};

@@ -223,7 +223,8 @@ pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &At
     lang.fill(Text::PaxosRung, &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)])
 }
 
-/// Returns three texts for a message: its label with the value, its label without it, and a note on anything else it reports.
+/// Returns three texts for a message: its label with the value, its label without it, and a note on
+/// anything else it reports.
 pub fn message_labels(
     frame: &Frame,
     lang: Lang,

@@ -1,6 +1,9 @@
-//! The latest Paxos decree, reconstructed from the trace: its ballots, and the nodes that promised, accepted or refused each.
+//! The latest Paxos decree, reconstructed from the trace: its ballots, and the nodes that promised,
+//! accepted or refused each.
 //!
-//! A node forgets a decree once it has learned the value, and events do not record a message's payload. Both are therefore inferred from the protocol notes in the trace: a message belongs to the ballot of the event that caused it.
+//! A node forgets a decree once it has learned the value, and events do not record a message's
+//! payload. Both are therefore inferred from the protocol notes in the trace: a message belongs to
+//! the ballot of the event that caused it.
 
 use crate::frame::Frame;
 use switchyard::clock::Time;
@@ -26,7 +29,8 @@ pub enum Value {
     Unknown,
 }
 
-/// The progress of one ballot. The arrays are indexed by phase: 0 for promises and 1 for acceptances.
+/// The progress of one ballot. The arrays are indexed by phase: 0 for promises and 1 for
+/// acceptances.
 #[derive(Clone, Copy, Debug)]
 pub struct Attempt {
     pub seq: Seq,
@@ -148,7 +152,8 @@ impl Decree {
         proposal.map_or(Value::Unknown, |attempt| attempt.value)
     }
 
-    /// Returns the ballots that `node` has promised and accepted, in that order. They come from its durable state if it is working on the latest decree, and from the trace otherwise.
+    /// Returns the ballots that `node` has promised and accepted, in that order. They come from its
+    /// durable state if it is working on the latest decree, and from the trace otherwise.
     pub fn acceptor_ballots(&self, node: &ControlView) -> [Option<Ballot>; 2] {
         [0, 1].map(|phase| match &node.details {
             Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
@@ -158,7 +163,8 @@ impl Decree {
         })
     }
 
-    /// Returns the highest ballot of `decree` that `node` has agreed to in `phase` or a later phase.
+    /// Returns the highest ballot of `decree` that `node` has agreed to in `phase` or a later
+    /// phase.
     fn highest_agreed_ballot(
         &self,
         node: ReplicaId,
@@ -257,7 +263,8 @@ impl Decree {
         ballot: Ballot,
         index: Option<Index>,
     ) -> BallotEvent {
-        // A restarted node may have forgotten values, so identify the decree by its log index if that is known.
+        // A restarted node may have forgotten values, so identify the decree by its log index if
+        // that is known.
         let same_decree =
             index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
         let decree =
@@ -290,7 +297,8 @@ impl Decree {
 
     fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
-        // A retransmission has no causing event, and the cause of `Chosen` may already belong to the next ballot.
+        // A retransmission has no causing event, and the cause of `Chosen` may already belong to
+        // the next ballot.
         let latest_from_sender = |predicate: fn(&Attempt) -> bool| {
             self.attempts.iter().rposition(|attempt| attempt.proposer == node && predicate(attempt))
         };

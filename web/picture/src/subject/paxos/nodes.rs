@@ -1,4 +1,5 @@
-//! Draws Paxos nodes: an acceptor with its promised and accepted ballots, and a proposer with its ballot and phase.
+//! Draws Paxos nodes: an acceptor with its promised and accepted ballots, and a proposer with its
+//! ballot and phase.
 
 use super::captions;
 use super::decree::{Attempt, Decree};
@@ -249,7 +250,8 @@ pub fn draw_proposer(
     );
 }
 
-/// Returns labels for a proposer's phase, its progress towards a majority, and the time until its next ballot.
+/// Returns labels for a proposer's phase, its progress towards a majority, and the time until its
+/// next ballot.
 fn progress(
     canvas: &Canvas,
     decree: &Decree,
@@ -287,7 +289,8 @@ fn progress(
     ]
 }
 
-/// Draws as many of the lines `above` and `below` the disc as fit. If `area` is short, draws the first three next to the disc.
+/// Draws as many of the lines `above` and `below` the disc as fit. If `area` is short, draws the
+/// first three next to the disc.
 fn draw_disc_labels(
     svg: &mut SvgBuilder,
     area: Area,

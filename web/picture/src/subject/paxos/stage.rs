@@ -59,7 +59,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) 
     labels.iter().for_each(|label| label.draw(svg, &mut occupied));
 }
 
-/// Returns the latest ballot of each of the `limit` most recently active proposers, in order of first appearance. A new proposer beyond the limit takes the slot of the least recently active one.
+/// Returns the latest ballot of each of the `limit` most recently active proposers, in order of
+/// first appearance. A new proposer beyond the limit takes the slot of the least recently active
+/// one.
 fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
     let mut latest: Vec<&Attempt> = Vec::new();
     for attempt in decree.ballots() {
@@ -76,7 +78,8 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
     latest
 }
 
-/// Lays out the acceptors in a column with proposers on both sides, and draws the headings. Returns the acceptors' areas and the proposers' layouts.
+/// Lays out the acceptors in a column with proposers on both sides, and draws the headings. Returns
+/// the acceptors' areas and the proposers' layouts.
 fn lay_out_in_columns(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -138,7 +141,8 @@ fn lay_out_in_columns(
     (cards, layouts)
 }
 
-/// Lays out the proposers in a row above the acceptors, and draws the headings. Returns the acceptors' areas and the proposers' layouts.
+/// Lays out the proposers in a row above the acceptors, and draws the headings. Returns the
+/// acceptors' areas and the proposers' layouts.
 fn lay_out_in_rows(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -184,7 +188,8 @@ fn lay_out_in_rows(
     (cards, layouts)
 }
 
-/// Draws a proposer's links: dotted to the acceptor on the same node, and red where the network is cut.
+/// Draws a proposer's links: dotted to the acceptor on the same node, and red where the network is
+/// cut.
 fn draw_links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, proposer: ReplicaId) {
     let view = &canvas.frame.view;
     for (node, end) in view.control.iter().zip(&layout.acceptor_ports) {
@@ -256,7 +261,8 @@ fn draw_arrow(
 }
 
 impl Label {
-    /// Draws the label as near to the message's position as the `occupied` areas allow, or a dot if there is no space.
+    /// Draws the label as near to the message's position as the `occupied` areas allow, or a dot if
+    /// there is no space.
     fn draw(&self, svg: &mut SvgBuilder, occupied: &mut Vec<Area>) {
         let is_large = self.lane.height > 300.0 && self.lane.width > 200.0;
         let [from, to] = self.segment;

@@ -28,7 +28,8 @@ fn caption_at(player: &mut Player, at: Time) -> String {
     (PICTURE.caption)(&player.frame(), Lang::En).text
 }
 
-/// Runs `scenario` and returns the latest decree's number of ballots and whether a value was chosen.
+/// Runs `scenario` and returns the latest decree's number of ballots and whether a value was
+/// chosen.
 fn outcome(scenario: Scenario) -> (usize, bool) {
     let mut player = Player::new(scenario).unwrap();
     player.seek(Time::NEVER);

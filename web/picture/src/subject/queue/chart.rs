@@ -1,4 +1,5 @@
-//! The Gantt chart of the processor, a row for each task or class below it, and the metrics next to them.
+//! The Gantt chart of the processor, a row for each task or class below it, and the metrics next to
+//! them.
 
 use super::model::{Model, NODE};
 use super::score::{self, Row};
@@ -34,7 +35,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     );
     let (title, rows) = score::rows(model);
     let slots = model.listed.map_or(rows.len(), |listed| listed.count).max(1);
-    // If there are several processors, the Gantt chart has a row per processor instead of a row per level.
+    // If there are several processors, the Gantt chart has a row per processor instead of a row per
+    // level.
     let has_one_processor =
         model.frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
     let levels = if has_one_processor { model.level_rows(canvas.area.height) } else { 1 };
@@ -96,7 +98,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     draw_rows(svg, model, &rows, (below, slots), scale);
 }
 
-/// Draws `rows` into `area`, which is divided into `slots` lines. Names go to the left of the time axis and metrics to its right.
+/// Draws `rows` into `area`, which is divided into `slots` lines. Names go to the left of the time
+/// axis and metrics to its right.
 fn draw_rows(
     svg: &mut SvgBuilder,
     model: &Model,
@@ -154,7 +157,8 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
     rest
 }
 
-/// Draws a footer if there is space: the queue length over time for a stream of tasks, or else the legend. Returns the area left for the rows.
+/// Draws a footer if there is space: the queue length over time for a stream of tasks, or else the
+/// legend. Returns the area left for the rows.
 fn draw_footer(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -192,7 +196,8 @@ fn draw_footer(
     area
 }
 
-/// Returns the time range to show: the whole run for a short list of tasks, or as much recent history as is legible for a stream.
+/// Returns the time range to show: the whole run for a short list of tasks, or as much recent
+/// history as is legible for a stream.
 fn time_window(model: &Model, width: f64) -> (Time, Time) {
     let recent = &model.recent_bars;
     let until = model.frame.view.until;
@@ -210,7 +215,8 @@ fn time_window(model: &Model, width: f64) -> (Time, Time) {
         .max(span)
         .min(if model.frame.view.over { recent.now.0 } else { until.0 })
         .max(1);
-    // Tasks older than the oldest loaded one would have bars, but neither arrival nor deadline marks.
+    // Tasks older than the oldest loaded one would have bars, but neither arrival nor deadline
+    // marks.
     (Time(to.saturating_sub(span)).max(recent.from).min(Time(to - 1)), Time(to))
 }
 
@@ -328,7 +334,8 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
     }
 }
 
-/// Outlines a task's predicted run time from its first start, if the prediction differs from its actual work.
+/// Outlines a task's predicted run time from its first start, if the prediction differs from its
+/// actual work.
 fn draw_estimate(svg: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
     if let Some(start) = detail.first_run.filter(|_| detail.task.predicted != detail.task.work) {
         let x = scale.x(start);
@@ -352,7 +359,8 @@ fn draw_completion(svg: &mut SvgBuilder, model: &Model, detail: &TaskDetail, sca
     svg.haloed_text((x, scale.area.middle().1 + 4.0), style, Colour::Panel, text);
 }
 
-/// Marks a task's deadline with a wedge. A missed deadline gets a cross instead, with a line to `end`.
+/// Marks a task's deadline with a wedge. A missed deadline gets a cross instead, with a line to
+/// `end`.
 fn draw_deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) {
     let due = detail.task.deadline;
     let lane = scale.area;
@@ -383,7 +391,8 @@ fn draw_metric_heading(svg: &mut SvgBuilder, title: &str, area: Area) {
     }
 }
 
-/// Draws a row's metric, with the origin at the middle of the cell's left edge. If `width` allows, also draws it as a bar, with the row's reference value as an outline.
+/// Draws a row's metric, with the origin at the middle of the cell's left edge. If `width` allows,
+/// also draws it as a bar, with the row's reference value as an outline.
 fn draw_row_metric(svg: &mut SvgBuilder, row: &Row, colour: Colour, width: f64, max_value: f64) {
     let label_width = if row.mark.is_some() { 108.0 } else { 60.0 };
     label(svg, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), width - 6.0, &row.text);

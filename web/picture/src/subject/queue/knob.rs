@@ -1,4 +1,5 @@
-//! The queue picture's knob, the one setting that the user can vary: the predictor, the discipline's main parameter, the load, or the discipline itself.
+//! The queue picture's knob, the one setting that the user can vary: the predictor, the
+//! discipline's main parameter, the load, or the discipline itself.
 
 use crate::numbers::{format_duration, format_trimmed};
 use crate::subject::knob::{Choice, Knob};
@@ -100,7 +101,8 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     Some(Knob::numeric(lang.translate(label), current.as_secs_f64(), presets, choice))
 }
 
-/// Returns a knob for the arrival rate if the workload is a single Poisson stream served in FCFS order.
+/// Returns a knob for the arrival rate if the workload is a single Poisson stream served in FCFS
+/// order.
 fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let [Source { arrivals: Some(Arrivals::Poisson { rate }), .. }] = scenario.workload[..] else {
         return None;

@@ -1,4 +1,5 @@
-//! A snapshot of the processor: the waiting, running and blocked tasks with their sort keys, and the recent history.
+//! A snapshot of the processor: the waiting, running and blocked tasks with their sort keys, and
+//! the recent history.
 
 use super::order::{QueueOrder, param};
 use crate::frame::Frame;
@@ -13,7 +14,8 @@ use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
 pub const NODE: NodeId = NodeId(0);
-/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per class.
+/// The maximum number of tasks that each get a row and a colour. Larger workloads get them per
+/// class.
 const FEW_TASKS_MAX: usize = 12;
 /// The number of most recent tasks whose details are loaded.
 const RECENT_TASKS_MAX: u64 = 150;
@@ -35,7 +37,8 @@ pub struct Model<'a> {
     /// The tasks that are blocked on I/O. Each key is the time at which the I/O ends.
     pub blocked: Vec<Entry<'a>>,
     pub listed: Option<ListedTasks>,
-    /// The most recent tasks, plus older ones that are still waiting or running, in order of arrival.
+    /// The most recent tasks, plus older ones that are still waiting or running, in order of
+    /// arrival.
     pub tasks: Vec<TaskDetail>,
     pub recent_bars: RecentBars,
     pub has_io: bool,
@@ -61,7 +64,8 @@ impl<'a> Model<'a> {
         let order = QueueOrder::from_view(view);
         let listed = ListedTasks::from_frame(frame);
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
-        // The view lists ties in the discipline's storage order, which is the service order only for positional queues such as FCFS.
+        // The view lists ties in the discipline's storage order, which is the service order only
+        // for positional queues such as FCFS.
         if !order.is_positional() {
             sort_by_key(&mut waiting, |entry| (unsigned_key(entry.key), entry.task.id.0));
         }
@@ -115,7 +119,8 @@ impl<'a> Model<'a> {
         Colour::class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
     }
 
-    /// Returns the number of levels that get a row on a canvas of this `height`. The last row also represents all lower levels.
+    /// Returns the number of levels that get a row on a canvas of this `height`. The last row also
+    /// represents all lower levels.
     pub fn level_rows(&self, height: f64) -> usize {
         self.levels.min(if height < 440.0 || self.levels > 5 {
             3
@@ -124,18 +129,21 @@ impl<'a> Model<'a> {
         })
     }
 
-    /// Returns the one-based label of `level`, with a `+` if it is the last of `rows` rows and includes lower levels.
+    /// Returns the one-based label of `level`, with a `+` if it is the last of `rows` rows and
+    /// includes lower levels.
     pub fn level_label(&self, level: usize, rows: usize) -> String {
         format!("{}{}", level + 1, if level + 1 == rows && rows < self.levels { "+" } else { "" })
     }
 
-    /// Returns the level from which the task of `bar` was started, according to the recorded scheduling decision.
+    /// Returns the level from which the task of `bar` was started, according to the recorded
+    /// scheduling decision.
     pub fn level_of(&self, bar: &Span) -> usize {
         let key = Candidate::chosen_score(self.frame.session().trace().candidates(bar.started));
         key.map_or(0, |key| self.order.level(key))
     }
 
-    /// Returns the device of a task's current I/O, and whether the task is still queued for that device.
+    /// Returns the device of a task's current I/O, and whether the task is still queued for that
+    /// device.
     pub fn device(&self, entry: &Entry) -> Option<(String, bool)> {
         let session = self.frame.session();
         let task = entry.task;
@@ -172,7 +180,8 @@ impl<'a> Model<'a> {
             .map(|index| &self.tasks[index])
     }
 
-    /// Returns the work that a task has received so far. `TaskDetail` is current only for completed tasks, so other tasks are looked up in the view.
+    /// Returns the work that a task has received so far. `TaskDetail` is current only for completed
+    /// tasks, so other tasks are looked up in the view.
     pub fn work_received(&self, detail: &TaskDetail) -> Duration {
         let mut active =
             self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);

@@ -55,12 +55,14 @@ impl QueueOrder {
         Self { rule, key_name, measure, is_negated }
     }
 
-    /// Returns whether the key only reflects a position in the queue, which a task loses when it runs.
+    /// Returns whether the key only reflects a position in the queue, which a task loses when it
+    /// runs.
     pub fn is_positional(self) -> bool {
         matches!(self.key_name, Text::QueueKeyJoined | Text::QueueKeyArrived | Text::QueueKeyWaited)
     }
 
-    /// Formats a task's sort key with its unit. For a multilevel queue, returns the time at which the task joined its level.
+    /// Formats a task's sort key with its unit. For a multilevel queue, returns the time at which
+    /// the task joined its level.
     pub fn format_key(self, task: &TaskView, key: i64) -> String {
         let magnitude = Duration(key.unsigned_abs());
         match self.measure {
@@ -86,7 +88,8 @@ impl QueueOrder {
         format!("{} {value}", lang.translate(self.key_name))
     }
 
-    /// Returns the level encoded in `key`. The highest level is 0, which is also the result for a discipline without levels.
+    /// Returns the level encoded in `key`. The highest level is 0, which is also the result for a
+    /// discipline without levels.
     pub fn level(self, key: i64) -> usize {
         if self.measure == Measure::Level { level_of(key).max(0) as usize } else { 0 }
     }

@@ -1,4 +1,5 @@
-//! Draws the ready queue and the CPU. A task is a block whose length represents its work, with the completed part pale. The front of the queue is on the right.
+//! Draws the ready queue and the CPU. A task is a block whose length represents its work, with the
+//! completed part pale. The front of the queue is on the right.
 
 use super::model::{Entry, Model, NODE};
 use super::order::slice_of_level;
@@ -177,7 +178,8 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
     inner.split_left(width, 2.0).1
 }
 
-/// Draws the tasks of a lane: up to `max_full` at full size with their keys, the following ones as narrow blocks, and the rest as a count.
+/// Draws the tasks of a lane: up to `max_full` at full size with their keys, the following ones as
+/// narrow blocks, and the rest as a count.
 fn draw_blocks(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -380,7 +382,8 @@ fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     }
 }
 
-/// Returns the note on the CPU: the running task's sort key or level, or the number of running tasks and their share of the processor.
+/// Returns the note on the CPU: the running task's sort key or level, or the number of running
+/// tasks and their share of the processor.
 fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     let order = model.order;
     let cpu_share = canvas.frame.worker(NODE).map_or(1.0, |worker| worker.part);
@@ -400,7 +403,8 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     }
 }
 
-/// Draws a meter of the used part of a task's time slice at the bottom of `area`, and returns the height used.
+/// Draws a meter of the used part of a task's time slice at the bottom of `area`, and returns the
+/// height used.
 fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
     let Some([quantum, remaining]) = canvas.frame.session().world().time_slice(NODE, task.id)
     else {
@@ -425,7 +429,8 @@ fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area:
     used_height
 }
 
-/// Draws an arrow from the CPU back to the queue if the last task to leave the CPU was preempted and is still waiting.
+/// Draws an arrow from the CPU back to the queue if the last task to leave the CPU was preempted
+/// and is still waiting.
 fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
     let last = model
         .recent_bars

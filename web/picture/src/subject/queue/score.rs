@@ -1,4 +1,5 @@
-//! The metric by which a discipline is judged: one value for the run, and one for each task or class.
+//! The metric by which a discipline is judged: one value for the run, and one for each task or
+//! class.
 
 use super::model::Model;
 use crate::numbers::format_percent;
@@ -196,7 +197,8 @@ fn received_micros(model: &Model, detail: &TaskDetail) -> f64 {
             .map_or(1.0, |worker| worker.nominal_speed * worker.capacity[0])
 }
 
-/// Returns the processor time, in microseconds, to which the weight of `target` entitles it relative to the tasks present at the same time.
+/// Returns the processor time, in microseconds, to which the weight of `target` entitles it
+/// relative to the tasks present at the same time.
 fn entitled_micros(model: &Model, target: &TaskDetail) -> f64 {
     let session = model.frame.session();
     let now = model.recent_bars.now;

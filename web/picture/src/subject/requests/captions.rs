@@ -151,7 +151,8 @@ impl CaptionContext<'_> {
         })
     }
 
-    /// Returns a caption about attempts refused by guards or admission control, or dropped by an admission rule or a deadline.
+    /// Returns a caption about attempts refused by guards or admission control, or dropped by an
+    /// admission rule or a deadline.
     fn refusal(&self) -> Option<StageCaption> {
         let loss_points = self.model.layers.iter().flat_map(|layer| {
             [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (layer, loss_point))

@@ -1,4 +1,5 @@
-//! The cards above a pipeline: the attempts of the retry policy, a breaker's states, and levels of budgets and limits.
+//! The cards above a pipeline: the attempts of the retry policy, a breaker's states, and levels of
+//! budgets and limits.
 
 use super::gauge::{Gauge, Reading};
 use super::model::{Layer, RETRY_GAUGE};
@@ -59,7 +60,8 @@ fn fits(area: Area, note: &str) -> bool {
     Font::plain(small_style().size).wrap(note, area.width, max_lines + 1).len() <= max_lines
 }
 
-/// Draws a disc for each attempt that a request may make, filled up to the highest attempt sent recently.
+/// Draws a disc for each attempt that a request may make, filled up to the highest attempt sent
+/// recently.
 fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let max_attempts = layer.attempts_max.to_string();
     let note = match (layer.hedge, layer.timeout) {
@@ -135,7 +137,8 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
     }
 }
 
-/// Draws a reading's level as individual tokens or slots, or as a bar if the maximum is large or not an integer.
+/// Draws a reading's level as individual tokens or slots, or as a bar if the maximum is large or
+/// not an integer.
 pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
     let [value, max] = reading.level;
     let is_continuous =
@@ -176,7 +179,8 @@ pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
     }
 }
 
-/// Draws a circuit breaker's three states and their transitions, or only the current state if space is short.
+/// Draws a circuit breaker's three states and their transitions, or only the current state if space
+/// is short.
 fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) {
     let draw_state = |svg: &mut SvgBuilder, pill_state, (x_fraction, y): (f64, f64)| {
         let name = canvas.translate(circuit_text(pill_state));

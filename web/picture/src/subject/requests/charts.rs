@@ -1,4 +1,5 @@
-//! The charts below the request pipelines: goodput over time with the faults, and next to it the alarms, the latencies or the queue length.
+//! The charts below the request pipelines: goodput over time with the faults, and next to it the
+//! alarms, the latencies or the queue length.
 
 use super::model::Model;
 use crate::chart::Scale;
@@ -64,7 +65,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     }
 }
 
-/// Returns the points of a step chart of `values` times `factor`. Adjacent buckets are averaged until each step lasts at least `min_step_micros`.
+/// Returns the points of a step chart of `values` times `factor`. Adjacent buckets are averaged
+/// until each step lasts at least `min_step_micros`.
 fn steps(values: &[f32], bucket: Duration, min_step_micros: u64, factor: f64) -> Vec<(Time, f64)> {
     let count = min_step_micros.div_ceil(bucket.0.max(1)).max(1);
     let values: Vec<_> = values.iter().map(|value| f64::from(*value) * factor).collect();
@@ -112,7 +114,8 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     draw_now_line(svg, canvas, scale);
 }
 
-/// Returns the maximum of the y axis, rounded more finely than to 1, 2 or 5 so that the peak is in the upper half.
+/// Returns the maximum of the y axis, rounded more finely than to 1, 2 or 5 so that the peak is in
+/// the upper half.
 fn axis_max(lines: &[Series]) -> f64 {
     let max = Series::peak(lines, 1.0);
     let step = ticks::axis_max(max / 5.0);
@@ -145,7 +148,8 @@ fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     }
 }
 
-/// Draws a scatter plot of latencies: a dot for each request answered at the first attempt, and a larger diamond for each that took more.
+/// Draws a scatter plot of latencies: a dot for each request answered at the first attempt, and a
+/// larger diamond for each that took more.
 fn draw_latencies(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

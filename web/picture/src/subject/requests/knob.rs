@@ -1,4 +1,5 @@
-//! The requests picture's knob, the one setting that the user can vary: the main parameter of the scenario's overload protection, or else a choice of protections.
+//! The requests picture's knob, the one setting that the user can vary: the main parameter of the
+//! scenario's overload protection, or else a choice of protections.
 
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::subject::{Choice, Knob};

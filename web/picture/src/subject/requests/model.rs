@@ -1,4 +1,5 @@
-//! The recent request rates of each layer of a call chain, counted from the trace, and the layer's current queue.
+//! The recent request rates of each layer of a call chain, counted from the trace, and the layer's
+//! current queue.
 
 use super::gauge::{self, Gauge};
 use crate::frame::Frame;
@@ -12,7 +13,8 @@ use switchyard::trace::{Event, EventKind, Incident, Site, Trace};
 use switchyard::world::{Clients, World};
 use switchyard_diagram::svg::Colour;
 
-/// The interval, in microseconds, at which rates are updated. Updating them continuously would make them unreadable.
+/// The interval, in microseconds, at which rates are updated. Updating them continuously would make
+/// them unreadable.
 const UPDATE_INTERVAL: u64 = SECOND / 4;
 /// The maximum number of request sources that are read.
 const SOURCES_MAX: usize = 64;
@@ -49,7 +51,8 @@ pub struct Layer {
     pub timeout: Option<Duration>,
     pub hedge: Option<Duration>,
     pub attempts_max: u32,
-    /// The flows to draw: first attempts and retries if there is one class, or else one flow per class.
+    /// The flows to draw: first attempts and retries if there is one class, or else one flow per
+    /// class.
     pub streams: Vec<Stream>,
     /// The gauges of the retry policy, the guards and admission control, in that order.
     pub gauges: Vec<Gauge>,
@@ -65,7 +68,8 @@ pub struct Layer {
     /// The highest attempt number sent within the window.
     pub highest_attempt: u32,
     pub backing_off: usize,
-    /// The stream index of each waiting attempt in service order, or `None` if its client has abandoned it.
+    /// The stream index of each waiting attempt in service order, or `None` if its client has
+    /// abandoned it.
     pub queue: Vec<Option<u8>>,
 }
 
@@ -155,7 +159,9 @@ impl Model {
     }
 }
 
-/// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about eight requests. The period is shorter if its earliest events are outside the event window.
+/// Returns the period over which rates are measured: two seconds or, below one request per second,
+/// long enough for about eight requests. The period is shorter if its earliest events are outside
+/// the event window.
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
@@ -253,7 +259,8 @@ impl Layer {
         self.queue.iter().filter(|stream| stream.is_none()).count()
     }
 
-    /// Returns the colour for the goodput: red if more requests fail than are answered, or if requests are made and none is answered.
+    /// Returns the colour for the goodput: red if more requests fail than are answered, or if
+    /// requests are made and none is answered.
     pub fn goodput_colour(&self) -> Colour {
         if self.failed.sum() > self.answered || self.answered == 0.0 && self.requested > 0.0 {
             Colour::Bad
@@ -312,7 +319,8 @@ impl Counter<'_> {
         Some(())
     }
 
-    /// Returns the class of `task`. The world discards tasks soon after they end, so this falls back to the first class served at `site`.
+    /// Returns the class of `task`. The world discards tasks soon after they end, so this falls
+    /// back to the first class served at `site`.
     fn class_of(&self, model: &Model, task: TaskId, site: Site) -> Option<ClassId> {
         let serves = |layer: &&Layer| {
             if let Site::Worker(node) = site { layer.nodes.contains(&node) } else { true }

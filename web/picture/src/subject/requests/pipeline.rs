@@ -1,4 +1,6 @@
-//! Draws the request pipeline of one layer from left to right. Policy cards are above the flows, and refusals and retries are below them. Guards and admission control appear as "gates", vertical bars across the flows.
+//! Draws the request pipeline of one layer from left to right. Policy cards are above the flows,
+//! and refusals and retries are below them. Guards and admission control appear as "gates",
+//! vertical bars across the flows.
 
 use super::model::{
     ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Layer, Model, RETRY_GAUGE, format_per_second,
@@ -123,7 +125,8 @@ impl<'a> Pipe<'a> {
         [self.flows.right() - 36.0, self.flows.right() - 14.0]
     }
 
-    /// Draws as many cards of active policies as fit. Returns the x coordinates of the guard and admission gates.
+    /// Draws as many cards of active policies as fit. Returns the x coordinates of the guard and
+    /// admission gates.
     fn draw_cards(&self, svg: &mut SvgBuilder) -> [f64; 2] {
         let gauges = &self.layer.gauges;
         let mut gates = self.gate_positions();
@@ -155,7 +158,8 @@ impl<'a> Pipe<'a> {
         [gates[0].min(gates[1] - if gauges[ADMISSION_GAUGE].is_on { 22.0 } else { 0.0 }), gates[1]]
     }
 
-    /// Draws a line that replaces the cards: the layer's name, and its first reading or else its attempt limit. Returns the x coordinates of the gates.
+    /// Draws a line that replaces the cards: the layer's name, and its first reading or else its
+    /// attempt limit. Returns the x coordinates of the gates.
     fn draw_summary_line(&self, svg: &mut SvgBuilder) -> [f64; 2] {
         let layer = self.layer;
         let canvas = self.canvas;
@@ -228,7 +232,8 @@ impl<'a> Pipe<'a> {
         }
     }
 
-    /// Draws a segment of a flow with chevrons that move with simulated time, or a dashed line if `rate` is zero.
+    /// Draws a segment of a flow with chevrons that move with simulated time, or a dashed line if
+    /// `rate` is zero.
     fn draw_band(
         &self,
         svg: &mut SvgBuilder,
@@ -258,7 +263,8 @@ impl<'a> Pipe<'a> {
         svg.path(&path, Style::line(Colour::OnClass, 2.0).opacity(0.55));
     }
 
-    /// Draws a downward arrow each for the attempts refused by guards, refused by admission control and dropped at the server.
+    /// Draws a downward arrow each for the attempts refused by guards, refused by admission control
+    /// and dropped at the server.
     fn draw_refusals(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
         let mut label_min_x = self.footer.x;
         let y = self.footer.y;
@@ -302,7 +308,8 @@ impl<'a> Pipe<'a> {
         Some(format!("{} {reason}", format_per_second(reasons.sum())))
     }
 
-    /// Draws the retry path back to the clients, with a dot for each request that is backing off. If retries are disabled, draws only the failure rate.
+    /// Draws the retry path back to the clients, with a dot for each request that is backing off.
+    /// If retries are disabled, draws only the failure rate.
     fn draw_retries(&self, svg: &mut SvgBuilder) {
         let layer = self.layer;
         let canvas = self.canvas;
@@ -420,7 +427,8 @@ impl<'a> Pipe<'a> {
         [canvas.fill(Text::RequestsBecause, &[&cause, &short]), short]
     }
 
-    /// Draws the largest failure rate as text, for layouts with no space for arrows below the flows.
+    /// Draws the largest failure rate as text, for layouts with no space for arrows below the
+    /// flows.
     fn draw_footnote(&self, svg: &mut SvgBuilder) {
         let losses =
             self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
@@ -521,7 +529,8 @@ impl<'a> Pipe<'a> {
     }
 }
 
-/// Draws a flow's name and rate on a background of its colour, which blends into a thick flow. The name is truncated so that the rate fits.
+/// Draws a flow's name and rate on a background of its colour, which blends into a thick flow. The
+/// name is truncated so that the rate fits.
 fn draw_flow_label(
     svg: &mut SvgBuilder,
     (x, y): (f64, f64),

@@ -81,7 +81,8 @@ pub fn draw_clients(
     }
 }
 
-/// Draws a cell for each waiting attempt, starting at the server's side. If there are too many, draws every n-th.
+/// Draws a cell for each waiting attempt, starting at the server's side. If there are too many,
+/// draws every n-th.
 pub fn draw_queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
     draw_box(svg, area);
     let inner = area.inset(5.0, 4.0);
@@ -174,7 +175,8 @@ pub fn fault_label(worker: &WorkerView) -> Option<Text> {
     }
 }
 
-/// Draws a single server with its rate, or a tile for each of several. If not all fit, faulty ones come first.
+/// Draws a single server with its rate, or a tile for each of several. If not all fit, faulty ones
+/// come first.
 pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let workers = || layer.nodes.iter().filter_map(|node| canvas.frame.worker(*node));
     let count = layer.nodes.len();

@@ -1,4 +1,5 @@
-//! The caption, text description and headline metric of the ring picture. They report the effect of the last membership change, or else the current ownership.
+//! The caption, text description and headline metric of the ring picture. They report the effect of
+//! the last membership change, or else the current ownership.
 
 use super::owners::{MOVED, Owners, RingItem};
 use crate::frame::Frame;
@@ -84,7 +85,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         .collect()
 }
 
-/// Returns the number of recent picks that overflowed. A bounded-load balancer considers a second node only when the first is full.
+/// Returns the number of recent picks that overflowed. A bounded-load balancer considers a second
+/// node only when the first is full.
 fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
@@ -179,7 +181,8 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     )
 }
 
-/// Describes the nodes that own the most and the fewest items. If only a sample is drawn, states the sample size instead.
+/// Describes the nodes that own the most and the fewest items. If only a sample is drawn, states
+/// the sample size instead.
 fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     if owners.items.len() < owners.total {
         return fill_text(lang, Text::RingDrawn, &[&owners.items.len()]);

@@ -1,4 +1,5 @@
-//! Draws hundreds of dots with few SVG elements: dots of the same colour and size are the round line caps of one path.
+//! Draws hundreds of dots with few SVG elements: dots of the same colour and size are the round
+//! line caps of one path.
 
 use super::owners::{MOVED, RingItem, State, colour};
 use std::fmt::Write as _;
@@ -34,7 +35,8 @@ impl Dots {
         self.add(at, Colour::Panel, size - 24);
     }
 
-    /// Adds a dot for `item` in its owner's colour. A moved item is larger, and a missing one is hollow.
+    /// Adds a dot for `item` in its owner's colour. A moved item is larger, and a missing one is
+    /// hollow.
     pub fn add_item(&mut self, at: (f64, f64), item: &RingItem) {
         match (item.state, item.has_moved()) {
             (State::Present, false) => self.add(at, colour(item.to), 56),
@@ -80,7 +82,8 @@ impl Grid {
         Self { pitch: pitch(rows), columns: count.div_ceil(rows), rows }
     }
 
-    /// Returns the centre of cell `index`, with the grid left-aligned and vertically centred in `area`.
+    /// Returns the centre of cell `index`, with the grid left-aligned and vertically centred in
+    /// `area`.
     pub fn cell_centre(&self, area: Area, index: usize) -> (f64, f64) {
         let column = (index % self.columns) as f64;
         let row = (index / self.columns) as f64;

@@ -1,4 +1,5 @@
-//! Draws keys or shards as grids in numerical order, either coloured by owner or comparing which ones two methods move.
+//! Draws keys or shards as grids in numerical order, either coloured by owner or comparing which
+//! ones two methods move.
 
 use super::captions::main_metric;
 use super::dots::{Dots, Grid};

@@ -1,4 +1,5 @@
-//! Draws the hash ring: arcs coloured by owner, the arcs whose owner changed, the keys, and a close-up of the points around the last requested key.
+//! Draws the hash ring: arcs coloured by owner, the arcs whose owner changed, the keys, and a
+//! close-up of the points around the last requested key.
 
 use super::captions::main_metric;
 use super::dots::Dots;
@@ -120,7 +121,8 @@ impl Wheel {
         )
     }
 
-    /// Draws the ring's arcs with one path per colour. Arcs are split at every quarter, because an SVG arc cannot be a full circle.
+    /// Draws the ring's arcs with one path per colour. Arcs are split at every quarter, because an
+    /// SVG arc cannot be a full circle.
     fn draw_arcs(
         self,
         svg: &mut SvgBuilder,

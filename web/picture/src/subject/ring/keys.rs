@@ -1,4 +1,5 @@
-//! Computes the owner of each key: the node to which a new instance of the current balancer sends it when all nodes are idle.
+//! Computes the owner of each key: the node to which a new instance of the current balancer sends
+//! it when all nodes are idle.
 
 use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points};
 use crate::frame::Frame;
@@ -28,7 +29,8 @@ struct OwnersQuery {
 }
 
 thread_local! {
-    /// The last two results, one for each of two compared runs. Filling a Maglev table takes longer than one animation frame.
+    /// The last two results, one for each of two compared runs. Filling a Maglev table takes longer
+    /// than one animation frame.
     static CACHE: RefCell<Vec<(OwnersQuery, Rc<Owners>)>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -73,7 +75,8 @@ fn nodes(frame: &Frame) -> Vec<NodeState> {
     states.collect()
 }
 
-/// Returns `nodes` as they were before the last instant at which a node joined, left or was declared down.
+/// Returns `nodes` as they were before the last instant at which a node joined, left or was
+/// declared down.
 fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
     let trace = frame.trace();
     let mut change_time = None;
@@ -83,7 +86,8 @@ fn nodes_before_change(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<N
             _ if change_time.is_some_and(|change_time| event.at < change_time) => break,
             EventKind::NodeAdded { node } => (node, true, false),
             EventKind::NodeRemoved { node } => (node, false, true),
-            // A recovery has no timeline mark. A node that was declared down and is no longer suspected has recovered.
+            // A recovery has no timeline mark. A node that was declared down and is no longer
+            // suspected has recovered.
             EventKind::NodeDown { node, .. } => (node, false, frame.worker(node)?.suspected),
             _ => continue,
         };

@@ -1,4 +1,5 @@
-//! Draws a column of tasks for each node, labelled with their keys, and the load limit if the balancer uses bounded loads.
+//! Draws a column of tasks for each node, labelled with their keys, and the load limit if the
+//! balancer uses bounded loads.
 
 use super::owners::{MOVED, Method, Owners, colour};
 use crate::parts::{centred_label, heading_style, name_style};
@@ -83,7 +84,8 @@ fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usi
         .filter(|bound| *bound <= tasks + 2)
 }
 
-/// Draws a worker's tasks upwards from the origin. Under bounded loads a task has the colour of its key's owner, so tasks that overflowed to another node are easy to spot.
+/// Draws a worker's tasks upwards from the origin. Under bounded loads a task has the colour of its
+/// key's owner, so tasks that overflowed to another node are easy to spot.
 fn draw_stack(
     svg: &mut SvgBuilder,
     canvas: &Canvas,

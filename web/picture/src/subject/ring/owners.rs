@@ -1,4 +1,5 @@
-//! Ownership before and after the last membership change. Keys and shard replicas are both treated as "items".
+//! Ownership before and after the last membership change. Keys and shard replicas are both treated
+//! as "items".
 
 use crate::frame::{Frame, StageSide};
 use crate::subject::balance::reason::balancer_name;
@@ -60,7 +61,8 @@ pub struct Owners {
     pub noun: Text,
     /// The member nodes before and after the change.
     pub members: [Vec<NodeId>; 2],
-    /// The ring's points before and after the change, in clockwise order. Empty if there is no ring.
+    /// The ring's points before and after the change, in clockwise order. Empty if there is no
+    /// ring.
     pub points: [Vec<(f64, NodeId)>; 2],
     /// The copies in progress: source, destination, and progress from 0 to 1.
     pub transfers: Vec<(NodeId, NodeId, f64)>,
@@ -99,7 +101,8 @@ impl Owners {
             / self.alternative.1.len().max(1) as f64
     }
 
-    /// Returns the minimum fraction of items that must move to keep an even distribution. Hashing distributes items randomly, so fewer may actually move.
+    /// Returns the minimum fraction of items that must move to keep an even distribution. Hashing
+    /// distributes items randomly, so fewer may actually move.
     pub fn moved_share_min(&self) -> f64 {
         let shares = self.left_and_joined().into_iter().zip(&self.members);
         shares

@@ -1,4 +1,5 @@
-//! Draws a row for each node with the items that it owns or has handed over, and arrows from old to new owners.
+//! Draws a row for each node with the items that it owns or has handed over, and arrows from old to
+//! new owners.
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, colour};
@@ -154,7 +155,8 @@ fn draw_row_labels(
     });
 }
 
-/// Draws a curve from each old owner to each new one, thicker the more items moved, and a dot on it for each copy in progress.
+/// Draws a curve from each old owner to each new one, thicker the more items moved, and a dot on it
+/// for each copy in progress.
 fn draw_flows(
     svg: &mut SvgBuilder,
     owners: &Owners,

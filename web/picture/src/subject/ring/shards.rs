@@ -1,4 +1,5 @@
-//! Computes the owners of shards: the node to which the partitioner assigns each replica, and whether the replica has arrived.
+//! Computes the owners of shards: the node to which the partitioner assigns each replica, and
+//! whether the replica has arrived.
 
 use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points, with_world};
 use crate::frame::Frame;
@@ -6,7 +7,8 @@ use crate::text::Text;
 use switchyard::ids::NodeId;
 use switchyard::partition::{Layout, Partitioner};
 
-/// The maximum number of hashes per layout and frame. Rendezvous hashing needs one for each replica and node.
+/// The maximum number of hashes per layout and frame. Rendezvous hashing needs one for each replica
+/// and node.
 const HASHES_MAX: usize = 12_000;
 
 pub fn owners(frame: &Frame) -> Option<Owners> {
@@ -61,7 +63,8 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
     })
 }
 
-/// Returns each replica of `shard` with its holders before and after the change. A new holder is paired with a holder that was dropped, or else with the first previous holder.
+/// Returns each replica of `shard` with its holders before and after the change. A new holder is
+/// paired with a holder that was dropped, or else with the first previous holder.
 fn moves(layouts: [&Layout; 2], shard: u32, replicas: usize) -> Vec<(u32, [NodeId; 2])> {
     let [before, after] = layouts.map(|layout| layout.holders(shard, replicas));
     let mut dropped = before.iter().filter(|node| !after.contains(node));

@@ -1,4 +1,5 @@
-//! Translations of messages about files imported from other programs: errors, and notes on the parts that are ignored.
+//! Translations of messages about files imported from other programs: errors, and notes on the
+//! parts that are ignored.
 
 lines! {
     "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes manifest, a WfCommons workflow or a DOT graph", "这不是场景（YAML 或 JSON），也不是 SWF 或 CSV 工作负载、Compose 文件、Kubernetes 清单、WfCommons 工作流或 DOT 图";

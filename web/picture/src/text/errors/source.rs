@@ -1,4 +1,5 @@
-//! A test that finds messages without a Chinese translation in the source of the core and of the page's parsers of external input.
+//! A test that finds messages without a Chinese translation in the source of the core and of the
+//! page's parsers of external input.
 
 use super::{WRAPPERS, file, notes, parse_template, run, script};
 use crate::text::protocol::PHRASES;
@@ -8,7 +9,8 @@ use std::path::{Path, PathBuf};
 
 /// Crates of the core that the playground does not use, or that have no messages.
 const SKIPPED_CRATES: [&str; 6] = ["diagram", "explore", "history", "office", "text", "serve"];
-/// Paths in the remaining crates whose texts are used only by the command line, the laboratory, tables or the library, or that have their own translations.
+/// Paths in the remaining crates whose texts are used only by the command line, the laboratory,
+/// tables or the library, or that have their own translations.
 const SKIPPED_PATHS: [&str; 27] = [
     "algorithms/kube/funnel.rs",
     "algorithms/kube/hpa",
@@ -38,7 +40,8 @@ const SKIPPED_PATHS: [&str; 27] = [
     "trace/predicate/category.rs",
     "world/expect",
 ];
-/// Literals that need no translation: wrappers around names and messages, Kubernetes and Rhai syntax, and fragments of summaries.
+/// Literals that need no translation: wrappers around names and messages, Kubernetes and Rhai
+/// syntax, and fragments of summaries.
 const SKIPPED_TEXTS: [&str; 19] = [
     "fn {head} {{ {body} }}",
     "key(task, now)",
@@ -109,7 +112,8 @@ fn string_literals(source: &str) -> Vec<String> {
     found
 }
 
-/// Parses the string literal at the start of `source`. Returns its value and its length in the source, in bytes.
+/// Parses the string literal at the start of `source`. Returns its value and its length in the
+/// source, in bytes.
 fn parse_literal(source: &str) -> (String, usize) {
     let mut text = String::new();
     let mut chars = source.char_indices().skip(1).peekable();
@@ -128,7 +132,8 @@ fn parse_literal(source: &str) -> (String, usize) {
     (text, source.len())
 }
 
-/// Returns whether `text` looks like a message: several words, with no initial capital and no full stop. Help texts have both, and keys are single words.
+/// Returns whether `text` looks like a message: several words, with no initial capital and no full
+/// stop. Help texts have both, and keys are single words.
 fn is_message(text: &str) -> bool {
     let literal_text = normalise_template(text).replace("{:?}", "").replace("{}", "");
     let has_words =
@@ -139,7 +144,8 @@ fn is_message(text: &str) -> bool {
         && !text.ends_with('.')
 }
 
-/// Removes the placeholders' names from `template`, so that templates that match the same messages compare equal.
+/// Removes the placeholders' names from `template`, so that templates that match the same messages
+/// compare equal.
 fn normalise_template(template: &str) -> String {
     let (placeholders, end) = parse_template(template);
     let placeholders = placeholders
@@ -182,7 +188,8 @@ fn every_core_message_has_a_chinese_translation() {
     for path in paths {
         let name = path.to_string_lossy().replace('\\', "/");
         let name = name.rsplit("/core/").next().unwrap_or_default().replacen("/src/", "/", 1);
-        // Protocol profiles and the causes of unfinished work have their own translation tables and tests.
+        // Protocol profiles and the causes of unfinished work have their own translation tables and
+        // tests.
         if name.ends_with("tests.rs")
             || name.ends_with(".rhai")
             || name == "world/progress.rs"

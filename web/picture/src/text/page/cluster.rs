@@ -1,4 +1,5 @@
-//! Strings for the Kubernetes cluster view. Its answers are worded by the core and translated in `cluster/chinese.rs`.
+//! Strings for the Kubernetes cluster view. Its answers are worded by the core and translated in
+//! `cluster/chinese.rs`.
 
 sections! { $ cluster:
     {

@@ -1,4 +1,5 @@
-//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol rules.
+//! Strings for comparing and choosing consensus protocols, and for deliberately broken protocol
+//! rules.
 
 sections! { $ protocols:
     {

@@ -1,4 +1,6 @@
-//! Tests that every policy is documented. Each needs module docs that cite its source, a unit test, a built-in scenario that distinguishes it from its neighbours in the policy table, and a one-sentence summary in both languages.
+//! Tests that every policy is documented. Each needs module docs that cite its source, a unit test,
+//! a built-in scenario that distinguishes it from its neighbours in the policy table, and a
+//! one-sentence summary in both languages.
 //!
 //! To cover a new policy family, add a line to `every_policy_is_explained`.
 

@@ -1,4 +1,5 @@
-//! Chinese translations for the resilience policies. The key of a shared parameter lists all its policies, separated by spaces.
+//! Chinese translations for the resilience policies. The key of a shared parameter lists all its
+//! policies, separated by spaces.
 
 use super::Translation;
 

@@ -7,7 +7,8 @@ use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
-/// Returns the caption at `millis` of a run with this `script`. Messages take 10 ms, and no election timer expires by itself before 10 s.
+/// Returns the caption at `millis` of a run with this `script`. Messages take 10 ms, and no
+/// election timer expires by itself before 10 s.
 fn caption_at(script: &str, millis: u64) -> StageCaption {
     let text = format!(
         "version: 1
@@ -95,7 +96,8 @@ fn final_caption_reports_the_main_metric_of_the_scenario() {
     }
 }
 
-/// Returns whether `node` is running and can communicate with a majority, judging by node health and network cuts.
+/// Returns whether `node` is running and can communicate with a majority, judging by node health
+/// and network cuts.
 fn has_quorum(view: &View, node: &ControlView) -> bool {
     let site = |node: &ControlView| Site::Control(node.id);
     let is_linked = |other| {

@@ -1,6 +1,10 @@
 //! A case: one history or run, with the facts that the checkers find in it, and its pictures.
 //!
-//! A case is read from `learn/histories/NAME.csv` or `NAME.yaml`, in which `$1`, `$2`, … are placeholders for values. If there is no such file, the name refers to a built-in experiment of the laboratory. The supported claims are `yes` and `no` for the verdict, the key of a consistency model, `answered`, `last returns VALUE`, `says WORDS` for text in the checker's English explanation, and those of [`clocks`] and [`commit`].
+//! A case is read from `learn/histories/NAME.csv` or `NAME.yaml`, in which `$1`, `$2`, … are
+//! placeholders for values. If there is no such file, the name refers to a built-in experiment of
+//! the laboratory. The supported claims are `yes` and `no` for the verdict, the key of a
+//! consistency model, `answered`, `last returns VALUE`, `says WORDS` for text in the checker's
+//! English explanation, and those of [`clocks`] and [`commit`].
 
 use super::{clocks, commit};
 use crate::learn::element::escaped;
@@ -77,7 +81,8 @@ impl Case {
             .context("it is a scenario of the scheduler")?;
         let judged = judge(recording, source.consistency)?;
         let Recording { history, broken: violation, question, .. } = &judged.recording;
-        // For such a run (a security threat, for example), the checker's explanation has no verdict and its headline only counts messages.
+        // For such a run (a security threat, for example), the checker's explanation has no verdict
+        // and its headline only counts messages.
         let has_no_violation = history.is_none() && violation.is_none() && question.is_some();
         let headline = has_no_violation.then(|| Text {
             en: judged.caption(Lang::En).summary,
@@ -111,7 +116,8 @@ impl Case {
         })
     }
 
-    /// Returns whether all comma-separated `claims` are true. A claim is negated by the prefix `not`.
+    /// Returns whether all comma-separated `claims` are true. A claim is negated by the prefix
+    /// `not`.
     pub fn claims_hold(&self, claims: &str) -> Result<bool> {
         claims.split(',').map(str::trim).try_fold(true, |all_hold, claim| {
             let negated = claim.strip_prefix("not ");
@@ -180,7 +186,8 @@ impl Case {
         responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
 
-    /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are omitted for a space-time diagram.
+    /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are
+    /// omitted for a space-time diagram.
     pub fn reasons(&self, lang: Lang) -> String {
         let reasons =
             self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);

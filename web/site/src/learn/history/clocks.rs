@@ -1,6 +1,10 @@
-//! Events and messages, stamped by physical clocks, Lamport clocks (Lamport 1978) or vector clocks (Fidge 1988, Mattern 1989).
+//! Events and messages, stamped by physical clocks, Lamport clocks (Lamport 1978) or vector clocks
+//! (Fidge 1988, Mattern 1989).
 //!
-//! An event takes the maximum of its process's clock and the timestamps that it receives, then increments the Lamport counter and its process's vector entry. For events `a` and `b`, the supported claims are `a before b`, `a concurrent b` and `a lower b`. The last compares physical timestamps if those are shown, and Lamport timestamps otherwise.
+//! An event takes the maximum of its process's clock and the timestamps that it receives, then
+//! increments the Lamport counter and its process's vector entry. For events `a` and `b`, the
+//! supported claims are `a before b`, `a concurrent b` and `a lower b`. The last compares physical
+//! timestamps if those are shown, and Lamport timestamps otherwise.
 
 use super::case::Facts;
 use anyhow::{Context as _, Result, anyhow, ensure};
@@ -54,7 +58,8 @@ impl Event<'_> {
         self.vector.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
     }
 
-    /// Returns the timestamp label of a message sent by this event, which shows the reader what the receiver merges.
+    /// Returns the timestamp label of a message sent by this event, which shows the reader what the
+    /// receiver merges.
     fn message_stamp(&self, clock: Clock) -> String {
         match clock {
             Clock::Lamport => format!("t = {}", self.lamport),

@@ -1,6 +1,12 @@
-//! A run of two-phase commit that may end in crashes, and what the surviving participants can conclude.
+//! A run of two-phase commit that may end in crashes, and what the surviving participants can
+//! conclude.
 //!
-//! [`protocol`] produces the run, which is checked against Gray and Lamport's model. The survivors share their states, and any reachable model state consistent with those may be the true one. If the coordinator has committed in some of them and aborted in others, the survivors are blocked. The supported claims are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count such as `8 messages`, a participant's state such as `RM1 committed`, and `safe`, which covers all runs of the model.
+//! [`protocol`] produces the run, which is checked against Gray and Lamport's model. The survivors
+//! share their states, and any reachable model state consistent with those may be the true one. If
+//! the coordinator has committed in some of them and aborted in others, the survivors are blocked.
+//! The supported claims are `blocked`, `can commit`, `can abort`, `atomic`, `locks held`, a count
+//! such as `8 messages`, a participant's state such as `RM1 committed`, and `safe`, which covers
+//! all runs of the model.
 
 mod protocol;
 
@@ -31,7 +37,8 @@ struct CommitSpec {
 /// The last record that each node wrote to disk, starting with the coordinator.
 type Disks = Vec<Option<Record>>;
 
-/// Returns every reachable state with its disk contents. States are opaque, so the contents are derived from the steps that lead to them.
+/// Returns every reachable state with its disk contents. States are opaque, so the contents are
+/// derived from the steps that lead to them.
 fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
     let record =
         |decision| if decision == Decision::Commit { Record::Commit } else { Record::Abort };
@@ -198,7 +205,8 @@ mod tests {
     #[test]
     fn participants_agree_and_release_locks_after_a_restart_at_any_step() {
         let steps = ["deliver", "deliver", "decide", "deliver", "deliver"];
-        // The earliest crash step at which the transaction still commits: TM must have logged its decision, and RM2's vote must have arrived.
+        // The earliest crash step at which the transaction still commits: TM must have logged its
+        // decision, and RM2's vote must have arrived.
         for (node, commits_from) in [("TM", 3), ("RM2", 2)] {
             for crash_step in 0..=steps.len() {
                 let before = steps[..crash_step].join(",");

@@ -1,4 +1,5 @@
-//! Multiple-choice questions answered by a checker: the correct choice is the only one whose claims hold.
+//! Multiple-choice questions answered by a checker: the correct choice is the only one whose claims
+//! hold.
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;

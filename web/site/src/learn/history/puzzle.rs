@@ -1,6 +1,9 @@
-//! Puzzles in chapters: the reader's choices fill the placeholders of a history or run, and the checkers evaluate every combination.
+//! Puzzles in chapters: the reader's choices fill the placeholders of a history or run, and the
+//! checkers evaluate every combination.
 //!
-//! A puzzle is defined in `learn/puzzles/KEY.yaml`. The page contains the picture and verdict of every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`] provides the completion codes.
+//! A puzzle is defined in `learn/puzzles/KEY.yaml`. The page contains the picture and verdict of
+//! every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`]
+//! provides the completion codes.
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
@@ -48,7 +51,8 @@ pub fn is_puzzle(key: &str) -> bool {
 /// Evaluates every combination of a puzzle's options.
 ///
 /// # Errors
-/// Returns an error if the solutions differ from those used to verify completion codes, or the initial selection already solves the puzzle.
+/// Returns an error if the solutions differ from those used to verify completion codes, or the
+/// initial selection already solves the puzzle.
 pub fn check(key: &str) -> Result<()> {
     judge_all(key).map(drop)
 }

@@ -1,4 +1,6 @@
-//! Tests of the Raft extensions in Ongaro's dissertation, by section: pre-vote (9.6), check-quorum (6.2), leader stickiness (4.2.3), leadership transfer (3.10), leases (6.4.1), pipelining (10.2.1).
+//! Tests of the Raft extensions in Ongaro's dissertation, by section: pre-vote (9.6), check-quorum
+//! (6.2), leader stickiness (4.2.3), leadership transfer (3.10), leases (6.4.1), pipelining
+//! (10.2.1).
 
 use crate::raft::cluster::{Cluster, Message, disk, id};
 use switchyard_consensus::raft::{Params, Reads, Timer, VoteRule, Why};
@@ -48,7 +50,8 @@ fn pre_vote_changes_no_persistent_state() {
     assert_eq!(cluster.term(id(0)), 4);
 }
 
-/// 6.2: "a leader steps down if an election timeout elapses without a successful round of heartbeats to a majority".
+/// 6.2: "a leader steps down if an election timeout elapses without a successful round of
+/// heartbeats to a majority".
 #[test]
 fn check_quorum_a_leader_without_a_quorum_steps_down() {
     for check_quorum in [true, false] {
@@ -70,7 +73,8 @@ fn check_quorum_a_leader_without_a_quorum_steps_down() {
     }
 }
 
-/// 4.2.3: a server that still hears its leader neither grants a vote nor adopts the candidate's term.
+/// 4.2.3: a server that still hears its leader neither grants a vote nor adopts the candidate's
+/// term.
 #[test]
 fn stickiness_no_vote_while_a_leader_is_heard() {
     let mut cluster = Cluster::new(3, Params { leader_stickiness: true, ..Params::paper() });
@@ -92,7 +96,8 @@ fn stickiness_no_vote_while_a_leader_is_heard() {
     assert_eq!(cluster.role(id(2)), Role::Leader);
 }
 
-/// 3.10: the leader brings the target up to date and asks it to campaign, and leader stickiness does not block the election.
+/// 3.10: the leader brings the target up to date and asks it to campaign, and leader stickiness
+/// does not block the election.
 #[test]
 fn transfer_the_target_is_brought_up_to_date_and_leads() {
     let mut cluster = Cluster::new(3, Params::default());
@@ -112,8 +117,8 @@ fn transfer_the_target_is_brought_up_to_date_and_leads() {
     assert_eq!(cluster.term(id(2)), 2);
 }
 
-/// 3.10: meanwhile the leader takes no proposals; "if [...] not complete after about an election timeout, the prior
-/// leader aborts the transfer and resumes accepting client requests".
+/// 3.10: meanwhile the leader takes no proposals; "if [...] not complete after about an election
+/// timeout, the prior leader aborts the transfer and resumes accepting client requests".
 #[test]
 fn transfer_proposals_wait_until_it_ends_or_times_out() {
     let mut cluster = Cluster::new(3, Params::default());
@@ -167,7 +172,8 @@ fn lease_the_leader_answers_alone_while_it_lasts() {
     assert!(cluster.view(id(0)).lease);
 }
 
-/// 6.4.1: a violation of the clock assumption. The leader's clock stops, so its lease never ends, and it answers a read that misses what its successor committed.
+/// 6.4.1: a violation of the clock assumption. The leader's clock stops, so its lease never ends,
+/// and it answers a read that misses what its successor committed.
 #[test]
 fn lease_a_clock_that_is_too_slow_reads_stale() {
     let mut cluster = Cluster::new(3, leases());
@@ -206,7 +212,8 @@ fn lease_a_restarted_follower_waits_before_it_votes() {
     assert_eq!(cluster.role(id(2)), Role::Candidate);
 }
 
-/// 10.2.1: entries are sent without waiting for replies; without pipelining only one message is in flight.
+/// 10.2.1: entries are sent without waiting for replies; without pipelining only one message is in
+/// flight.
 #[test]
 fn pipelining_entries_do_not_wait_for_answers() {
     for (pipelining, messages) in [(true, 5), (false, 1)] {
@@ -261,7 +268,8 @@ fn pipelining_survives_reordering() {
     assert_eq!(cluster.log(id(1)).len(), 7);
 }
 
-/// 10.2.2: commands that arrive together form one batch: one write, one message per follower, one response.
+/// 10.2.2: commands that arrive together form one batch: one write, one message per follower, one
+/// response.
 #[test]
 fn batching_commands_that_come_together_travel_together() {
     let mut cluster = Cluster::new(3, Params::paper());

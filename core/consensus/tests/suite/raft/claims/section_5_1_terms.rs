@@ -23,7 +23,8 @@ fn terms_only_grow_also_across_crashes() {
     assert_eq!(before[2], 9);
 }
 
-/// "If one server's current term is smaller than the other's, then it updates its current term to the larger value."
+/// "If one server's current term is smaller than the other's, then it updates its current term to
+/// the larger value."
 #[test]
 fn the_larger_term_is_taken_over() {
     let mut cluster =
@@ -33,7 +34,8 @@ fn the_larger_term_is_taken_over() {
     assert_eq!(cluster.ids().map(|id| cluster.term(id)).collect::<Vec<_>>(), [5, 5, 5]);
 }
 
-/// "If a candidate or leader discovers that its term is out of date, it immediately reverts to follower state."
+/// "If a candidate or leader discovers that its term is out of date, it immediately reverts to
+/// follower state."
 #[test]
 fn a_deposed_leader_follows() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -64,7 +66,8 @@ fn a_stale_request_is_rejected() {
     assert_eq!(cluster.log(id(2)), before);
 }
 
-/// The reply to a stale request must be ignored, even if the requester is the leader again by the time it arrives.
+/// The reply to a stale request must be ignored, even if the requester is the leader again by the
+/// time it arrives.
 #[test]
 fn reply_to_a_stale_append_is_not_mistaken_for_a_current_reply() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -74,7 +77,8 @@ fn reply_to_a_stale_append_is_not_mistaken_for_a_current_reply() {
     }
     let late = cluster.network.pop().expect("the last append to the last replica");
     cluster.drop_all_messages();
-    // Replica 1, which has none of these entries, is elected and overwrites them. Then replica 0 leads again.
+    // Replica 1, which has none of these entries, is elected and overwrites them. Then replica 0
+    // leads again.
     cluster.time_out(id(1));
     cluster.settle();
     cluster.elect(id(0));

@@ -12,7 +12,8 @@ fn servers_start_as_followers() {
     assert!(cluster.ids().all(|id| cluster.role(id) == Role::Follower));
 }
 
-/// "A server remains in follower state as long as it receives valid RPCs from a leader or candidate."
+/// "A server remains in follower state as long as it receives valid RPCs from a leader or
+/// candidate."
 #[test]
 fn a_heartbeat_sets_the_election_timer_anew() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -27,8 +28,9 @@ fn a_heartbeat_sets_the_election_timer_anew() {
     }
 }
 
-/// "To begin an election, a follower increments its current term and transitions to candidate state. It then votes for
-/// itself and issues RequestVote RPCs in parallel to each of the other servers."
+/// "To begin an election, a follower increments its current term and transitions to candidate
+/// state. It then votes for itself and issues RequestVote RPCs in parallel to each of the other
+/// servers."
 #[test]
 fn a_candidate_increments_its_term_votes_for_itself_and_asks_all() {
     let mut cluster = Cluster::new(5, Params::paper());
@@ -44,8 +46,8 @@ fn a_candidate_increments_its_term_votes_for_itself_and_asks_all() {
     );
 }
 
-/// "A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the same
-/// term."
+/// "A candidate wins an election if it receives votes from a majority of the servers in the full
+/// cluster for the same term."
 #[test]
 fn a_majority_elects() {
     let mut cluster = Cluster::new(5, Params::paper());
@@ -57,7 +59,8 @@ fn a_majority_elects() {
     assert_eq!(cluster.role(id(0)), Role::Leader);
 }
 
-/// "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis."
+/// "Each server will vote for at most one candidate in a given term, on a first-come-first-served
+/// basis."
 #[test]
 fn the_first_candidate_gets_the_vote() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -101,8 +104,8 @@ fn a_vote_that_is_not_durable_is_not_given() {
     assert_eq!(cluster.role(id(0)), Role::Leader);
 }
 
-/// "Once a candidate wins an election, it becomes leader. It then sends heartbeat messages to all of the other servers
-/// to establish its authority and prevent new elections."
+/// "Once a candidate wins an election, it becomes leader. It then sends heartbeat messages to all
+/// of the other servers to establish its authority and prevent new elections."
 #[test]
 fn a_new_leader_is_heard_by_all_at_once() {
     let mut cluster = Cluster::new(5, Params::paper());
@@ -121,8 +124,8 @@ fn a_new_leader_is_heard_by_all_at_once() {
     );
 }
 
-/// "If the leader's term is at least as large as the candidate's current term, then the candidate recognizes the leader
-/// as legitimate and returns to follower state."
+/// "If the leader's term is at least as large as the candidate's current term, then the candidate
+/// recognizes the leader as legitimate and returns to follower state."
 #[test]
 fn a_candidate_recognizes_a_leader_of_its_term() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -135,8 +138,8 @@ fn a_candidate_recognizes_a_leader_of_its_term() {
     assert_eq!(view.voted_for, Some(id(1)));
 }
 
-/// "If the term in the RPC is smaller than the candidate's current term, then the candidate rejects the RPC and
-/// continues in candidate state."
+/// "If the term in the RPC is smaller than the candidate's current term, then the candidate rejects
+/// the RPC and continues in candidate state."
 #[test]
 fn a_candidate_rejects_a_leader_of_an_earlier_term() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -149,8 +152,9 @@ fn a_candidate_rejects_a_leader_of_an_earlier_term() {
     assert_eq!(cluster.term(id(1)), 2);
 }
 
-/// "If many followers become candidates at the same time, votes could be split so that no candidate obtains a
-/// majority. When this happens, each candidate will time out and start a new election by incrementing its term."
+/// "If many followers become candidates at the same time, votes could be split so that no candidate
+/// obtains a majority. When this happens, each candidate will time out and start a new election by
+/// incrementing its term."
 #[test]
 fn a_split_vote_elects_nobody_and_is_followed_by_another_election() {
     let mut cluster = Cluster::new(4, Params::paper());
@@ -166,8 +170,8 @@ fn a_split_vote_elects_nobody_and_is_followed_by_another_election() {
     assert_eq!(cluster.term(id(0)), 2);
 }
 
-/// "Election timeouts are chosen randomly from a fixed interval (e.g., 150-300ms). [...] Each candidate restarts its
-/// randomized election timeout at the start of an election."
+/// "Election timeouts are chosen randomly from a fixed interval (e.g., 150-300ms). [...] Each
+/// candidate restarts its randomized election timeout at the start of an election."
 #[test]
 fn election_timeouts_are_drawn_from_an_interval_and_drawn_again_for_each_election() {
     let mut cluster = Cluster::new(3, Params::paper());

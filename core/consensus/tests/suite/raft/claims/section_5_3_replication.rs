@@ -4,8 +4,9 @@ use crate::raft::cluster::{Cluster, Message, disk, id};
 use switchyard_consensus::Role;
 use switchyard_consensus::raft::{AppendRule, Params, Timer, Why};
 
-/// "The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in parallel to each of the
-/// other servers to replicate the entry. When the entry has been safely replicated, the leader applies the entry."
+/// "The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in
+/// parallel to each of the other servers to replicate the entry. When the entry has been safely
+/// replicated, the leader applies the entry."
 #[test]
 fn a_command_is_appended_sent_on_and_applied_once_a_majority_has_it() {
     let mut cluster = Cluster::new(5, Params::paper());
@@ -21,8 +22,8 @@ fn a_command_is_appended_sent_on_and_applied_once_a_majority_has_it() {
     assert!(cluster.machine(id(0)).done.contains(&7));
 }
 
-/// "Once a follower learns that a log entry is committed, it applies the entry to its local state machine (in log
-/// order)"; it learns it with "future AppendEntries RPCs (including heartbeats)".
+/// "Once a follower learns that a log entry is committed, it applies the entry to its local state
+/// machine (in log order)"; it learns it with "future AppendEntries RPCs (including heartbeats)".
 #[test]
 fn followers_learn_of_commits_with_the_next_append() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -37,8 +38,8 @@ fn followers_learn_of_commits_with_the_next_append() {
     assert_eq!(cluster.machine(id(1)), cluster.machine(id(0)));
 }
 
-/// "If followers crash or run slowly, or if network packets are lost, the leader retries AppendEntries RPCs
-/// indefinitely."
+/// "If followers crash or run slowly, or if network packets are lost, the leader retries
+/// AppendEntries RPCs indefinitely."
 #[test]
 fn the_leader_retries_until_a_follower_has_everything() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -55,7 +56,8 @@ fn the_leader_retries_until_a_follower_has_everything() {
     assert_eq!(cluster.log(id(2)), cluster.log(id(0)));
 }
 
-/// "This also commits all preceding entries in the leader's log, including entries created by previous leaders."
+/// "This also commits all preceding entries in the leader's log, including entries created by
+/// previous leaders."
 #[test]
 fn committing_an_entry_commits_all_earlier_entries() {
     let mut cluster = Cluster::with_disks(
@@ -68,7 +70,8 @@ fn committing_an_entry_commits_all_earlier_entries() {
     assert_eq!(cluster.commit(id(0)), 4);
 }
 
-/// "If the follower does not find an entry in its log with the same index and term, then it refuses the new entries."
+/// "If the follower does not find an entry in its log with the same index and term, then it refuses
+/// the new entries."
 #[test]
 fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
     for (follower, rule) in
@@ -89,7 +92,8 @@ fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
     }
 }
 
-/// The six followers of figure 7, brought to the log of the leader of term 8, with and without fast backtracking.
+/// The six followers of figure 7, brought to the log of the leader of term 8, with and without fast
+/// backtracking.
 #[test]
 fn figure_7_every_follower_comes_to_the_leaders_log() {
     let leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
@@ -123,8 +127,9 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
     }
 }
 
-/// "When rejecting an AppendEntries request, the follower can include the term of the conflicting entry [...] one
-/// AppendEntries RPC will be required for each term with conflicting entries, rather than one RPC per entry."
+/// "When rejecting an AppendEntries request, the follower can include the term of the conflicting
+/// entry [...] one AppendEntries RPC will be required for each term with conflicting entries,
+/// rather than one RPC per entry."
 #[test]
 fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
     let rejections = |fast_backtracking| {
@@ -156,7 +161,8 @@ fn a_leader_never_overwrites_its_log() {
     assert_eq!(cluster.log(id(1)), [1, 1, 3, 4]);
 }
 
-/// Figure 2, AppendEntries rule 3: only "if an existing entry conflicts with a new one" is anything deleted.
+/// Figure 2, AppendEntries rule 3: only "if an existing entry conflicts with a new one" is anything
+/// deleted.
 #[test]
 fn a_late_append_deletes_nothing() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -175,7 +181,8 @@ fn a_late_append_deletes_nothing() {
     assert_eq!(cluster.log(id(1)), before);
 }
 
-/// "A single slow follower will not impact performance": a round trip to the fastest majority commits.
+/// "A single slow follower will not impact performance": a round trip to the fastest majority
+/// commits.
 #[test]
 fn one_round_trip_to_a_majority_commits() {
     let mut cluster = Cluster::new(5, Params::paper());

@@ -1,11 +1,13 @@
-//! Tests of section 5.4 of the Raft paper, which the comments quote: the restrictions on elections and commits that ensure safety.
+//! Tests of section 5.4 of the Raft paper, which the comments quote: the restrictions on elections
+//! and commits that ensure safety.
 
 use crate::raft::cluster::{Cluster, Message, Storage, disk, id};
 use switchyard_consensus::raft::{Params, SettingRole, Timer, VoteRule, Why};
 use switchyard_consensus::{Index, Role};
 
-/// 5.4.1: "the voter denies its vote if its own log is more up-to-date than that of the candidate. [...] the log with the
-/// later term is more up-to-date. If the logs end with the same term, then whichever log is longer."
+/// 5.4.1: "the voter denies its vote if its own log is more up-to-date than that of the candidate.
+/// [...] the log with the later term is more up-to-date. If the logs end with the same term, then
+/// whichever log is longer."
 #[test]
 fn voter_with_a_more_up_to_date_log_denies_its_vote() {
     for (candidate, voter, granted) in [
@@ -29,7 +31,8 @@ fn voter_with_a_more_up_to_date_log_denies_its_vote() {
     }
 }
 
-/// 5.4.1: "all the committed entries from previous terms are present on each new leader from the moment of its election".
+/// 5.4.1: "all the committed entries from previous terms are present on each new leader from the
+/// moment of its election".
 #[test]
 fn every_later_leader_has_every_committed_entry() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -50,7 +53,10 @@ fn every_later_leader_has_every_committed_entry() {
     assert_eq!(committed.len(), 12);
 }
 
-/// Returns the cluster of figure 8 (c), where S1 to S5 are replicas 0 to 4. S1 leads term 4 with the votes of S2 and S3. Its entry of term 2 has been on S2 since term 2 and now reaches S3; its entry of term 4 is nowhere else. S5 is down and has an entry of term 3, which it led with the votes of S3 and S4.
+/// Returns the cluster of figure 8 (c), where S1 to S5 are replicas 0 to 4. S1 leads term 4 with
+/// the votes of S2 and S3. Its entry of term 2 has been on S2 since term 2 and now reaches S3; its
+/// entry of term 4 is nowhere else. S5 is down and has an entry of term 3, which it led with the
+/// votes of S3 and S4.
 fn figure_8() -> Cluster {
     let params = Params { append_entries_max: 1, pipelining: false, ..Params::paper() };
     let voted = |terms: &[u64]| Storage { voted_for: Some(id(0)), ..disk(4, terms) };
@@ -91,7 +97,8 @@ fn figure_8_d_an_old_entry_on_a_majority_can_be_overwritten() {
     cluster.crash(id(0), 0);
     cluster.drop_all_messages();
     cluster.restart(id(4));
-    // S5 learns the present term by its first, failed, election; S2, S3 and S4 vote for it in the next.
+    // S5 learns the present term by its first, failed, election; S2, S3 and S4 vote for it in the
+    // next.
     cluster.time_out(id(4));
     cluster.settle();
     cluster.time_out(id(4));
@@ -104,8 +111,8 @@ fn figure_8_d_an_old_entry_on_a_majority_can_be_overwritten() {
     assert_eq!(cluster.commit(id(2)), 3);
 }
 
-/// Figure 8 (e): with an entry of the leader's own term on a majority everything before it is committed, and S5 cannot
-/// win any more.
+/// Figure 8 (e): with an entry of the leader's own term on a majority everything before it is
+/// committed, and S5 cannot win any more.
 #[test]
 fn figure_8_e_an_old_entry_commits_with_an_entry_of_the_current_term() {
     let mut cluster = figure_8();

@@ -1,4 +1,5 @@
-//! Tests of section 5.5 of the Raft paper, which the comments quote: follower and candidate crashes.
+//! Tests of section 5.5 of the Raft paper, which the comments quote: follower and candidate
+//! crashes.
 
 use crate::raft::cluster::{Cluster, id};
 use switchyard_consensus::Role;
@@ -23,8 +24,8 @@ fn messages_may_come_twice() {
     assert!(cluster.ids().all(|id| cluster.log(id) == [1; 6]));
 }
 
-/// "If a server crashes after completing an RPC but before responding, then it will receive the same RPC again after it
-/// restarts."
+/// "If a server crashes after completing an RPC but before responding, then it will receive the
+/// same RPC again after it restarts."
 #[test]
 fn a_follower_that_stored_and_did_not_answer_is_asked_again() {
     let mut cluster = Cluster::new(2, Params::paper());

@@ -1,4 +1,5 @@
-//! Tests of section 6 of the Raft paper, which the comments quote: membership changes by joint consensus. Single-server changes are from section 4.1 of Ongaro's dissertation.
+//! Tests of section 6 of the Raft paper, which the comments quote: membership changes by joint
+//! consensus. Single-server changes are from section 4.1 of Ongaro's dissertation.
 
 use crate::raft::cluster::{Cluster, disk, id, set};
 use switchyard_base::ids::ReplicaId;
@@ -33,8 +34,8 @@ fn heartbeat(cluster: &mut Cluster, leader: ReplicaId) {
     cluster.settle();
 }
 
-/// "Once a given server adds the new configuration entry to its log, it uses that configuration for all future decisions
-/// (regardless of whether the entry is committed)."
+/// "Once a given server adds the new configuration entry to its log, it uses that configuration for
+/// all future decisions (regardless of whether the entry is committed)."
 #[test]
 fn a_configuration_counts_from_when_it_is_in_the_log() {
     let mut cluster = cluster_with_spares(2, Params::paper());
@@ -45,8 +46,8 @@ fn a_configuration_counts_from_when_it_is_in_the_log() {
     assert_eq!(view.peers.iter().map(|peer| peer.id).collect::<ReplicaSet>(), set(&[1, 2, 3, 4]));
 }
 
-/// "Agreement (for elections and entry commitment) requires separate majorities from both the old and new
-/// configurations."
+/// "Agreement (for elections and entry commitment) requires separate majorities from both the old
+/// and new configurations."
 #[test]
 fn joint_consensus_commits_by_both_majorities() {
     for (connected, commits) in
@@ -83,7 +84,8 @@ fn joint_consensus_elects_by_both_majorities() {
     }
 }
 
-/// "Once C-old,new has been committed [...] it is now safe for the leader to create a log entry describing C-new."
+/// "Once C-old,new has been committed [...] it is now safe for the leader to create a log entry
+/// describing C-new."
 #[test]
 fn the_leader_goes_on_to_the_new_configuration() {
     let mut cluster = cluster_with_spares(2, Params::paper());
@@ -115,7 +117,8 @@ fn learners_get_the_log_and_do_not_count() {
     assert_eq!(cluster.role(id(3)), Role::Follower);
 }
 
-/// "Once the new servers have caught up with the rest of the cluster, the reconfiguration can proceed."
+/// "Once the new servers have caught up with the rest of the cluster, the reconfiguration can
+/// proceed."
 #[test]
 fn a_learner_votes_once_it_has_caught_up() {
     let params = Params { catch_up_entries: 0, ..Params::paper() };
@@ -128,16 +131,17 @@ fn a_learner_votes_once_it_has_caught_up() {
     assert!(cluster.view(id(0)).membership.voters.contains(id(3)));
 }
 
-/// "The leader steps down (returns to follower state) once it has committed the C-new log entry. [...] there will be a
-/// period of time when the leader is managing a cluster that does not include itself; it replicates log entries but does
-/// not count itself in majorities."
+/// "The leader steps down (returns to follower state) once it has committed the C-new log entry.
+/// [...] there will be a period of time when the leader is managing a cluster that does not include
+/// itself; it replicates log entries but does not count itself in majorities."
 #[test]
 fn a_leader_outside_the_new_configuration_leads_until_it_is_committed() {
     let mut cluster = cluster_with_spares(0, Params::paper());
     cluster.change(id(0), Change::Remove(id(0)));
     assert_eq!(cluster.role(id(0)), Role::Leader);
     let before = cluster.commit(id(0));
-    // One of the two remaining voters is not a majority, although with the leader it would be two of three.
+    // One of the two remaining voters is not a majority, although with the leader it would be two
+    // of three.
     cluster.settle_among(&[0, 1]);
     assert_eq!(cluster.commit(id(0)), before);
     assert_eq!(cluster.role(id(0)), Role::Leader);
@@ -151,8 +155,9 @@ fn a_leader_outside_the_new_configuration_leads_until_it_is_committed() {
     assert_eq!(cluster.role(id(1)), Role::Leader);
 }
 
-/// "If a server receives a RequestVote RPC within the minimum election timeout of hearing from a current leader, it does
-/// not update its term or grant its vote": removed servers cannot disrupt the cluster.
+/// "If a server receives a RequestVote RPC within the minimum election timeout of hearing from a
+/// current leader, it does not update its term or grant its vote": removed servers cannot disrupt
+/// the cluster.
 #[test]
 fn a_removed_server_disturbs_nobody() {
     for leader_stickiness in [true, false] {
@@ -168,7 +173,8 @@ fn a_removed_server_disturbs_nobody() {
     }
 }
 
-/// "It is not safe for [...] servers to switch directly": another change waits until this one is committed.
+/// "It is not safe for [...] servers to switch directly": another change waits until this one is
+/// committed.
 #[test]
 fn one_change_at_a_time() {
     let mut cluster = cluster_with_spares(2, Params::paper());
@@ -182,7 +188,8 @@ fn one_change_at_a_time() {
     assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(4)))), None);
 }
 
-/// raft-dev, July 2015: single-server changes are unsafe until the leader has committed an entry of its term.
+/// raft-dev, July 2015: single-server changes are unsafe until the leader has committed an entry of
+/// its term.
 #[test]
 fn no_change_before_the_leader_has_committed_in_its_term() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -195,8 +202,9 @@ fn no_change_before_the_leader_has_committed_in_its_term() {
     assert_eq!(refusal(answer), Some(Refusal::NothingCommittedInTerm));
 }
 
-/// Dissertation section 4.2.2: "a server that is not part of its own latest configuration should still start new
-/// elections, as it might still be needed until the C-new entry is committed". It does not count its own vote.
+/// Dissertation section 4.2.2: "a server that is not part of its own latest configuration should
+/// still start new elections, as it might still be needed until the C-new entry is committed". It
+/// does not count its own vote.
 #[test]
 fn a_server_outside_its_latest_configuration_still_campaigns_until_that_is_committed() {
     let joint = Membership {

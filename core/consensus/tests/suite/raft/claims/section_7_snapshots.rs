@@ -22,8 +22,8 @@ fn cluster_with_commits(commands: u32, params: Params) -> Cluster {
     cluster
 }
 
-/// "The entire current system state is written to a snapshot on stable storage, then the entire log up to that point is
-/// discarded"; "each server takes snapshots independently".
+/// "The entire current system state is written to a snapshot on stable storage, then the entire log
+/// up to that point is discarded"; "each server takes snapshots independently".
 #[test]
 fn snapshot_replaces_the_log_prefix() {
     let cluster = cluster_with_commits(25, snapshot_params(10));
@@ -35,8 +35,8 @@ fn snapshot_replaces_the_log_prefix() {
     }
 }
 
-/// "The last included index and term [...] are preserved to support the AppendEntries consistency check for the first log
-/// entry following the snapshot", and the vote's comparison.
+/// "The last included index and term [...] are preserved to support the AppendEntries consistency
+/// check for the first log entry following the snapshot", and the vote's comparison.
 #[test]
 fn an_empty_log_after_a_snapshot_still_knows_its_last_entry() {
     let mut cluster = cluster_with_commits(9, snapshot_params(10));
@@ -50,7 +50,8 @@ fn an_empty_log_after_a_snapshot_still_knows_its_last_entry() {
     assert_eq!(cluster.role(id(1)), Role::Leader);
 }
 
-/// "The leader must occasionally send snapshots to followers that lag behind", "a sequence of chunks".
+/// "The leader must occasionally send snapshots to followers that lag behind", "a sequence of
+/// chunks".
 #[test]
 fn a_lagging_follower_gets_the_snapshot_in_chunks() {
     let mut cluster = cluster_with_commits(25, snapshot_params(10));
@@ -95,8 +96,8 @@ fn chunks_may_be_lost_doubled_and_late() {
     assert_eq!(cluster.machine(id(2)), cluster.machine(id(0)));
 }
 
-/// "If [...] the snapshot describes a prefix of its log, then log entries covered by the snapshot are deleted but entries
-/// following the snapshot are still valid and must be retained."
+/// "If [...] the snapshot describes a prefix of its log, then log entries covered by the snapshot
+/// are deleted but entries following the snapshot are still valid and must be retained."
 #[test]
 fn entries_after_the_snapshot_are_retained() {
     let mut cluster = cluster_with_commits(9, snapshot_params(10));
@@ -188,7 +189,8 @@ fn a_snapshot_has_the_members() {
     assert_eq!(cluster.view(new).membership, cluster.view(id(0)).membership);
 }
 
-/// Keeping entries that a snapshot covers lets a slightly lagging follower catch up without the snapshot.
+/// Keeping entries that a snapshot covers lets a slightly lagging follower catch up without the
+/// snapshot.
 #[test]
 fn trailing_entries_spare_a_snapshot() {
     for (trailing_entries, sent) in [(0, true), (30, false)] {

@@ -4,7 +4,8 @@ use crate::raft::cluster::{Cluster, disk, id};
 use switchyard_consensus::raft::{Message, Params, Timer};
 use switchyard_consensus::{Index, Refusal, Response, Role, Term};
 
-/// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term": from then on the leader knows all committed entries, and emits `Effect::Lead`.
+/// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of
+/// its term": from then on the leader knows all committed entries, and emits `Effect::Lead`.
 #[test]
 fn leader_is_ready_once_an_entry_of_its_term_is_committed() {
     let mut cluster =
@@ -19,8 +20,8 @@ fn leader_is_ready_once_an_entry_of_its_term_is_committed() {
     assert_eq!(cluster.commit(id(0)), 2);
 }
 
-/// "If the client's first choice is not the leader, that server will reject the client's request and supply information
-/// about the most recent leader it has heard from."
+/// "If the client's first choice is not the leader, that server will reject the client's request
+/// and supply information about the most recent leader it has heard from."
 #[test]
 fn a_follower_names_the_leader() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -32,8 +33,9 @@ fn a_follower_names_the_leader() {
     );
 }
 
-/// "Clients assign unique serial numbers to every command. [...] If it receives a command whose serial number has already
-/// been executed, it responds immediately without re-executing the request."
+/// "Clients assign unique serial numbers to every command. [...] If it receives a command whose
+/// serial number has already been executed, it responds immediately without re-executing the
+/// request."
 #[test]
 fn a_retried_command_is_executed_once() {
     let mut cluster = Cluster::new(3, Params::paper());
@@ -52,7 +54,8 @@ fn a_retried_command_is_executed_once() {
     assert_eq!(cluster.machine(id(1)).done.iter().copied().collect::<Vec<_>>(), [11, 12]);
 }
 
-/// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term."
+/// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of
+/// its term."
 #[test]
 fn a_new_leader_commits_an_empty_entry() {
     let disks = vec![disk(1, &[1, 1]), disk(1, &[1, 1]), disk(1, &[1])];
@@ -63,8 +66,8 @@ fn a_new_leader_commits_an_empty_entry() {
     assert_eq!(cluster.commit(id(0)), 3);
 }
 
-/// "A leader must check whether it has been deposed before processing a read-only request": it exchanges heartbeat
-/// messages with a majority first.
+/// "A leader must check whether it has been deposed before processing a read-only request": it
+/// exchanges heartbeat messages with a majority first.
 #[test]
 fn a_read_is_answered_after_a_round_of_heartbeats() {
     let mut cluster = Cluster::new(5, Params::paper());
@@ -114,7 +117,8 @@ fn a_deposed_leader_answers_no_read() {
     assert_eq!(cluster.answer(read), Some(Response::Refused { id: read, reason }));
 }
 
-/// "A leader must have the latest information on which entries are committed": a read waits for the empty entry.
+/// "A leader must have the latest information on which entries are committed": a read waits for the
+/// empty entry.
 #[test]
 fn a_read_waits_until_something_is_committed_in_the_term() {
     let disks = vec![disk(1, &[1, 1]), disk(1, &[1, 1]), disk(1, &[1, 1])];
@@ -128,7 +132,8 @@ fn a_read_waits_until_something_is_committed_in_the_term() {
     assert_eq!(cluster.answer(read), Some(Response::ReadAt { id: read, index: Index(3) }));
 }
 
-/// Dissertation section 6.4: a follower can serve a read by asking the leader for its read index and waiting until it has applied that index.
+/// Dissertation section 6.4: a follower can serve a read by asking the leader for its read index
+/// and waiting until it has applied that index.
 #[test]
 fn a_follower_reads_at_the_leaders_index() {
     let mut cluster = Cluster::new(3, Params::paper());

@@ -1,11 +1,17 @@
-//! The search for a window: a time interval throughout which a resource demand (a need) fits into an availability profile.
+//! The search for a window: a time interval throughout which a resource demand (a need) fits into
+//! an availability profile.
 //!
-//! After a task ends early, every waiting task searches, and most find nothing. So a profile keeps a bound for each need and block: the length of the longest window that touched the block. A search skips blocks whose bound is too short. Reserving only shortens windows, so it leaves the bounds alone. Releasing invalidates the bounds of the affected blocks for the needs that newly fit, and the next search measures those windows again.
+//! After a task ends early, every waiting task searches, and most find nothing. So a profile keeps
+//! a bound for each need and block: the length of the longest window that touched the block. A
+//! search skips blocks whose bound is too short. Reserving only shortens windows, so it leaves the
+//! bounds alone. Releasing invalidates the bounds of the affected blocks for the needs that newly
+//! fit, and the next search measures those windows again.
 
 use super::{Amounts, AvailabilityProfile, FreeRange, Step, StepIndex, fits};
 use switchyard_base::clock::{Duration, Time};
 
-/// Maximum number of needs that have bounds. For other needs, a search only skips blocks in which the need fits nowhere.
+/// Maximum number of needs that have bounds. For other needs, a search only skips blocks in which
+/// the need fits nowhere.
 const NEEDS_MAX: usize = 64;
 
 /// Minimum number of blocks for which a profile creates bounds.
@@ -16,12 +22,14 @@ const UNKNOWN: Duration = Duration(u64::MAX);
 
 /// Needs, each with a bound for every block.
 ///
-/// Invariant: every window touches a block whose bound is at least the window's length. That is the block of the step that most recently came to fit the need.
+/// Invariant: every window touches a block whose bound is at least the window's length. That is the
+/// block of the step that most recently came to fit the need.
 #[derive(Clone, Default)]
 pub(super) struct WindowBounds(Vec<(Amounts, Vec<Duration>)>);
 
 impl WindowBounds {
-    /// Invalidates the bound of `block` for needs that may newly fit. Its changed steps had at least `raised_range.min` free, and now have up to `raised_range.max`.
+    /// Invalidates the bound of `block` for needs that may newly fit. Its changed steps had at
+    /// least `raised_range.min` free, and now have up to `raised_range.max`.
     pub fn invalidate(&mut self, block: usize, raised_range: &FreeRange) {
         for (need, bounds) in &mut self.0 {
             if fits(&raised_range.max, need) && !fits(&raised_range.min, need) {
@@ -67,7 +75,8 @@ struct Search<'a> {
 }
 
 impl AvailabilityProfile {
-    /// Returns the earliest start, no later than `latest`, for a task that uses `need` for `length`. The task already holds a reservation from `reserved_from`.
+    /// Returns the earliest start, no later than `latest`, for a task that uses `need` for
+    /// `length`. The task already holds a reservation from `reserved_from`.
     pub fn earliest_start(
         &mut self,
         need: &Amounts,
@@ -91,10 +100,12 @@ impl AvailabilityProfile {
 }
 
 impl Search<'_> {
-    /// Returns the start of the first window that is long enough and ends by the step at `last`. It may also find the window that contains `last`.
+    /// Returns the start of the first window that is long enough and ends by the step at `last`. It
+    /// may also find the window that contains `last`.
     fn up_to(&self, last: StepIndex, mut bounds: Option<&mut [Duration]>) -> Option<Time> {
         let blocks = &self.profile.blocks[..=last.block];
-        // `next` is the search position, and `longest` is the longest earlier window that touches its block.
+        // `next` is the search position, and `longest` is the longest earlier window that touches
+        // its block.
         let mut next = StepIndex { block: 0, step: 0 };
         let mut longest = Duration::ZERO;
         loop {
@@ -140,7 +151,8 @@ impl Search<'_> {
         }
     }
 
-    /// Returns the start of the window that contains the step at `index`, if there is one that is long enough.
+    /// Returns the start of the window that contains the step at `index`, if there is one that is
+    /// long enough.
     fn around(&self, index: StepIndex) -> Option<Time> {
         let start = self.fits(self.profile.step(index)).then(|| self.start_of(index))?;
         self.end_of(index, start).is_none().then_some(start)
@@ -167,7 +179,8 @@ impl Search<'_> {
         start
     }
 
-    /// Returns the first step from `index` on in which the need does not fit, or `None` if a task started at `start` is done by then.
+    /// Returns the first step from `index` on in which the need does not fit, or `None` if a task
+    /// started at `start` is done by then.
     fn end_of(&self, index: StepIndex, start: Time) -> Option<StepIndex> {
         let finish = (start + self.length).min(self.reserved_from);
         let mut from = index.step;
@@ -196,7 +209,8 @@ mod tests {
     use switchyard_base::ids::NodeId;
     use switchyard_base::rng::Rng;
 
-    /// Reserves and releases at random, and after each change compares a search with a plain per-microsecond list. `amounts` holds the capacities of two resources.
+    /// Reserves and releases at random, and after each change compares a search with a plain
+    /// per-microsecond list. `amounts` holds the capacities of two resources.
     fn check_against_plain_list(seed: u64, amounts: [u64; 2]) {
         const END: u64 = 1_500;
         let mut rng = Rng::stream(seed, "course");

@@ -1,5 +1,5 @@
-//! Start and stop order: a service starts when its dependencies meet their conditions, and stops when no service that
-//! depends on it is left.
+//! Start and stop order: a service starts when its dependencies meet their conditions, and stops
+//! when no service that depends on it is left.
 
 use crate::ledger::{ContainerRecord, Containers};
 use crate::view::ContainerStatus;
@@ -36,7 +36,8 @@ impl<'a> ContainerCensus<'a> {
         self.by_service[service].iter().filter(|(_, record)| predicate(record)).count() as u16
     }
 
-    /// Returns whether the desired number of containers of `service` meet the dependency `condition`.
+    /// Returns whether the desired number of containers of `service` meet the dependency
+    /// `condition`.
     pub fn is_met(&self, service: ServiceId, condition: Condition) -> bool {
         let completed = |record: &ContainerRecord| record.status == ContainerStatus::Completed;
         let matching = self.count(service.index(), |record| match condition {
@@ -47,7 +48,8 @@ impl<'a> ContainerCensus<'a> {
         matching >= self.desired(service.index())
     }
 
-    /// Returns whether `service` may create containers: it has done so before, or its dependencies are met.
+    /// Returns whether `service` may create containers: it has done so before, or its dependencies
+    /// are met.
     pub fn may_start(&self, service: usize) -> bool {
         let has_started = self.containers.services()[service].opened;
         has_started

@@ -1,6 +1,11 @@
 //! Container placement, by the kube-scheduler's rules.
 //!
-//! Each round of placements builds a model of the cluster from the ledger and the dispatcher: nodes with their labels, taints and images, the placed containers, and the resources that tasks hold. A cordoned node is unschedulable, and a node that is believed to be down has the taint that Kubernetes gives unreachable nodes. No container tolerates either, except that daemons may go to cordoned nodes. The first of several nodes with the highest score is chosen. No state carries over between rounds, so a new leader places containers as its predecessor would have.
+//! Each round of placements builds a model of the cluster from the ledger and the dispatcher: nodes
+//! with their labels, taints and images, the placed containers, and the resources that tasks hold.
+//! A cordoned node is unschedulable, and a node that is believed to be down has the taint that
+//! Kubernetes gives unreachable nodes. No container tolerates either, except that daemons may go to
+//! cordoned nodes. The first of several nodes with the highest score is chosen. No state carries
+//! over between rounds, so a new leader places containers as its predecessor would have.
 
 use super::census::ContainerCensus;
 use super::pod;
@@ -21,10 +26,12 @@ use switchyard_trace::trace::{Candidate, Verdict};
 /// The taint of a node that is believed to be down.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
-/// The maximum number of containers that one round places, which is the number of decisions that a `Scheduler` retains.
+/// The maximum number of containers that one round places, which is the number of decisions that a
+/// `Scheduler` retains.
 pub(super) const MAX_PLACEMENTS_PER_ROUND: usize = 1_000;
 
-/// The key of a pod template: the service, its version, and the node ID plus 1 for a daemon's container, or otherwise 0.
+/// The key of a pod template: the service, its version, and the node ID plus 1 for a daemon's
+/// container, or otherwise 0.
 pub(super) type TemplateKey = (ServiceId, u16, u16);
 
 /// Nodes, each with its score and verdict.
@@ -81,7 +88,8 @@ impl<'a> RoundBuilder<'a> {
         for (state, liveness) in included_nodes() {
             let mut node =
                 builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
-            // All tasks on a node are modelled as one extra pod, which must not count against the pod limit.
+            // All tasks on a node are modelled as one extra pod, which must not count against the
+            // pod limit.
             let has_tasks = node.pods_max.is_some()
                 && held_by_tasks(state, reservations) != Resources::default();
             node.pods_max = node.pods_max.map(|max| max.saturating_add(u32::from(has_tasks)));
@@ -189,7 +197,8 @@ impl<'a> RoundBuilder<'a> {
         template
     }
 
-    /// Chooses a node for a container and reserves its resources. Returns the node, if any, and the index of this attempt within the round.
+    /// Chooses a node for a container and reserves its resources. Returns the node, if any, and the
+    /// index of this attempt within the round.
     pub fn choose(&mut self, census: &ContainerCensus, key: TemplateKey) -> (Option<NodeId>, u32) {
         let attempt = self.round.attempts as u32;
         let template = self.template(census, key);
@@ -214,7 +223,8 @@ impl<'a> RoundBuilder<'a> {
             .collect()
     }
 
-    /// Returns the lower-priority containers that must be preempted so that a container with the template `key` fits.
+    /// Returns the lower-priority containers that must be preempted so that a container with the
+    /// template `key` fits.
     pub fn victims(&mut self, census: &ContainerCensus, key: TemplateKey) -> Vec<ContainerId> {
         let template = self.template(census, key);
         let budget = |(index, setup): (usize, &ServiceSetup)| {
@@ -293,7 +303,8 @@ fn held_by_tasks(
     by_tasks
 }
 
-/// Reduces a node's `rejections` to one verdict: `Down` if it is unreachable, and otherwise that of the first filter that rejected it.
+/// Reduces a node's `rejections` to one verdict: `Down` if it is unreachable, and otherwise that of
+/// the first filter that rejected it.
 fn summary(rejections: &[kube::Rejection]) -> Verdict {
     let is_down = |rejection: &kube::Rejection| matches!(&rejection.reason, Reason::Untolerated { key, .. } if key == UNREACHABLE);
     if rejections.iter().any(is_down) {

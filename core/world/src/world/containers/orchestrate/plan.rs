@@ -1,4 +1,5 @@
-//! The reconciliation plan, computed from the ledger alone. It contains the first kind of change that is needed: replica counts, drains, placements, or completed rollouts and drains.
+//! The reconciliation plan, computed from the ledger alone. It contains the first kind of change
+//! that is needed: replica counts, drains, placements, or completed rollouts and drains.
 
 use super::census::ContainerCensus;
 use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
@@ -12,7 +13,8 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
 use switchyard_base::order::{Gather as _, sort_by_key, unsigned_key};
 use switchyard_trace::trace::StopReason;
 
-/// A group of containers with the same feasible nodes: `(service, 0)` for a whole service, or `(service, replica)` for one container of a daemon.
+/// A group of containers with the same feasible nodes: `(service, 0)` for a whole service, or
+/// `(service, replica)` for one container of a daemon.
 pub(super) type PlacementGroup = (ServiceId, u16);
 
 /// One change to propose. For a placement, `attempt` is its index within the placement round.
@@ -21,13 +23,15 @@ pub(super) struct Step {
     pub attempt: Option<u32>,
 }
 
-/// The changes to propose, and the obstacles to others. An optional field is `None` if it was not computed because other changes come first.
+/// The changes to propose, and the obstacles to others. An optional field is `None` if it was not
+/// computed because other changes come first.
 #[derive(Default)]
 pub(super) struct ReconcilePlan {
     pub steps: Vec<Step>,
     pub drain_blockers: Option<Vec<ProtectedView>>,
     pub unplaced: Option<Vec<(ContainerId, PlacementGroup)>>,
-    /// The index of the failed placement attempt and the verdict of each node, for each group that fits nowhere.
+    /// The index of the failed placement attempt and the verdict of each node, for each group that
+    /// fits nowhere.
     pub ruled_out: BTreeMap<PlacementGroup, (u32, ComparedNodes)>,
     /// The round of placements.
     pub round: Option<Arc<PlacementRound>>,
@@ -69,7 +73,8 @@ impl World {
         plan
     }
 
-    /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers that the budgets protect.
+    /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers
+    /// that the budgets protect.
     fn drains(
         &self,
         control: ReplicaId,
@@ -94,7 +99,8 @@ impl World {
                 if record.stop.is_some() {
                     continue;
                 }
-                // Evicting a container that is not ready uses no budget, as long as the required number are ready.
+                // Evicting a container that is not ready uses no budget, as long as the required
+                // number are ready.
                 let ready_after = ready.saturating_sub(u16::from(record.is_ready()));
                 if spec.budget.is_some() && ready_after < must_stay {
                     blocked.push(ProtectedView { container: *container, node, ready, must_stay });
@@ -110,7 +116,8 @@ impl World {
         (changes, blocked)
     }
 
-    /// Plans the placement of pending containers, highest priority first, and preempts others for one that fits nowhere.
+    /// Plans the placement of pending containers, highest priority first, and preempts others for
+    /// one that fits nowhere.
     fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| {
@@ -125,7 +132,8 @@ impl World {
             (unsigned_key(-i64::from(priority(record.service))), container.0)
         });
         let mut builder = RoundBuilder::new(self, control, census, &[]);
-        // While victims terminate, no container of lower priority may take the capacity that they free.
+        // While victims terminate, no container of lower priority may take the capacity that they
+        // free.
         let is_preempting =
             census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let mut victims = Vec::new();
@@ -170,7 +178,8 @@ impl World {
         plan
     }
 
-    /// Returns the service of each container on `nodes` for which the scheduler would find no other node.
+    /// Returns the service of each container on `nodes` for which the scheduler would find no other
+    /// node.
     pub(in crate::world) fn unplaced_services(
         &self,
         control: ReplicaId,
@@ -231,7 +240,8 @@ impl World {
     }
 }
 
-/// Returns the next commands of a shutdown, which first stops the services without remaining dependents.
+/// Returns the next commands of a shutdown, which first stops the services without remaining
+/// dependents.
 fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut changes = Vec::new();
     for (_, containers) in

@@ -1,6 +1,9 @@
 //! Converts services, nodes and running tasks to the types of the kube-scheduler model.
 //!
-//! Amounts are in thousandths, as everywhere in the simulation. A container without a CPU request counts as 100 millicores when nodes are scored, as in Kubernetes. A missing memory or disk request counts as zero, because their unit is up to the scenario. Image sizes are assumed to be in mebibytes, as in imported scenarios.
+//! Amounts are in thousandths, as everywhere in the simulation. A container without a CPU request
+//! counts as 100 millicores when nodes are scored, as in Kubernetes. A missing memory or disk
+//! request counts as zero, because their unit is up to the scenario. Image sizes are assumed to be
+//! in mebibytes, as in imported scenarios.
 
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
@@ -23,7 +26,8 @@ pub(in crate::world) const NAMESPACE: &str = "default";
 /// The namespace that keeps tasks separate from services.
 const TASK_NAMESPACE: &str = "tasks";
 
-/// Builds the pod template of a service. Its image is later replaced with that of a particular version.
+/// Builds the pod template of a service. Its image is later replaced with that of a particular
+/// version.
 pub(in crate::world) fn template(
     spec: &ServiceSpec,
     demand: &Resources,
@@ -52,7 +56,8 @@ pub(in crate::world) fn template(
     Ok(pod)
 }
 
-/// Returns whether the service's affinity or spread rules refer to the pod's own label values, through `match_label_keys` or `mismatch_label_keys`.
+/// Returns whether the service's affinity or spread rules refer to the pod's own label values,
+/// through `match_label_keys` or `mismatch_label_keys`.
 pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
     let affinities = [&spec.affinity.pod, &spec.affinity.anti];
     let required = affinities.iter().flat_map(|affinity| &affinity.required);
@@ -65,7 +70,8 @@ pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
     required.chain(preferred).chain(spread).next().is_some()
 }
 
-/// Adds the labels by which Kubernetes distinguishes the versions of a service. Version 0 keeps any such labels that it already has.
+/// Adds the labels by which Kubernetes distinguishes the versions of a service. Version 0 keeps any
+/// such labels that it already has.
 pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
     for key in VERSION_LABELS {
         if version > 0 || !pod.labels.contains_key(key) {
@@ -83,7 +89,8 @@ pub(super) fn unschedulable_toleration() -> Toleration {
     }
 }
 
-/// Returns a pod template that represents the resources `held` by all tasks on a node. The pod cannot be preempted.
+/// Returns a pod template that represents the resources `held` by all tasks on a node. The pod
+/// cannot be preempted.
 pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
     PodTemplate {
         namespace: TASK_NAMESPACE.to_owned(),
@@ -121,7 +128,8 @@ pub(in crate::world) fn image_bytes(image: &Image) -> i64 {
     (image.size * BYTES_PER_MIB).clamp(0.0, LARGEST) as i64
 }
 
-/// Restricts `tolerations` to the configured taint `keys`, so that they do not cover nodes that are cordoned or believed to be down. A wildcard toleration becomes one toleration per key.
+/// Restricts `tolerations` to the configured taint `keys`, so that they do not cover nodes that are
+/// cordoned or believed to be down. A wildcard toleration becomes one toleration per key.
 pub(super) fn tolerations_for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toleration> {
     let mut restricted = Vec::new();
     for toleration in tolerations {

@@ -1,6 +1,9 @@
 //! Scaling and rolling updates: the number of a service's replicas, and their versions.
 //!
-//! A rolling update follows the Deployment controller of Kubernetes: new containers are created up to `surge` above the desired count, and old ones are stopped as long as no more than `unavailable` are not ready. A stopping container counts until it is gone, so the surge limit is never exceeded.
+//! A rolling update follows the Deployment controller of Kubernetes: new containers are created up
+//! to `surge` above the desired count, and old ones are stopped as long as no more than
+//! `unavailable` are not ready. A stopping container counts until it is gone, so the surge limit is
+//! never exceeded.
 
 use super::census::ContainerCensus;
 use crate::ledger::{ContainerCommand, ContainerRecord};
@@ -13,7 +16,8 @@ use switchyard_trace::trace::StopReason;
 
 type ContainerEntry<'a> = (ContainerId, &'a ContainerRecord);
 
-/// Returns the commands that move one service towards its desired state. `next_id` is the next unused container ID.
+/// Returns the commands that move one service towards its desired state. `next_id` is the next
+/// unused container ID.
 pub(super) fn changes(
     census: &ContainerCensus,
     service: usize,
@@ -72,7 +76,8 @@ impl<'a> RolloutPlanner<'_, 'a> {
         self.changes.push(ContainerCommand::Stop { container, reason });
     }
 
-    /// Stops up to `count` of the `candidates`: pending ones first, then unready ones, and within each group the newest first.
+    /// Stops up to `count` of the `candidates`: pending ones first, then unready ones, and within
+    /// each group the newest first.
     fn stop_some(
         &mut self,
         mut candidates: Vec<ContainerEntry<'a>>,
@@ -125,7 +130,8 @@ impl<'a> RolloutPlanner<'_, 'a> {
         }
     }
 
-    /// Plans an ordered service, which starts one container at a time in replica order and stops them in reverse order.
+    /// Plans an ordered service, which starts one container at a time in replica order and stops
+    /// them in reverse order.
     fn ordered(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
@@ -157,7 +163,8 @@ impl<'a> RolloutPlanner<'_, 'a> {
         }
     }
 
-    /// Plans a daemon, which has one container on each eligible node, numbered after that node. An update stops old containers before replacing them, a few at a time.
+    /// Plans a daemon, which has one container on each eligible node, numbered after that node. An
+    /// update stops old containers before replacing them, a few at a time.
     fn daemon(&mut self) {
         let nodes = self.census.daemons.get(&self.service).map_or(&[][..], Vec::as_slice);
         let desired = nodes.len() as u16;

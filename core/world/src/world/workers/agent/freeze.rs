@@ -5,7 +5,8 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
 
 impl World {
-    /// Discards a worker's containers and partly pulled images. Returns the number of containers that had not terminated.
+    /// Discards a worker's containers and partly pulled images. Returns the number of containers
+    /// that had not terminated.
     pub(in crate::world) fn lose_containers(&mut self, node: NodeId) -> usize {
         let now = self.now;
         let agent = &mut self.workers[node.index()].agent;
@@ -18,7 +19,8 @@ impl World {
         lost.iter().filter(|hosted| hosted.phase != Phase::Terminated).count()
     }
 
-    /// Suspends the timers of a worker's containers, because the worker freezes or its speed is about to change.
+    /// Suspends the timers of a worker's containers, because the worker freezes or its speed is
+    /// about to change.
     pub(in crate::world) fn hold_containers(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
         if worker.agent.hosted.is_empty() || worker.agent.frozen_since.is_some() {
@@ -35,7 +37,8 @@ impl World {
         worker.agent.hosted = hosted;
     }
 
-    /// Resumes a worker's containers, postponing all their events by the time for which they were suspended.
+    /// Resumes a worker's containers, postponing all their events by the time for which they were
+    /// suspended.
     pub(in crate::world) fn resume_containers(&mut self, node: NodeId) {
         let now = self.now;
         let Some(frozen_at) = self.workers[node.index()].agent.frozen_since.take() else { return };

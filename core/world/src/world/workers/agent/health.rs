@@ -1,6 +1,11 @@
-//! Health checks of containers: `health`, or Kubernetes' three probes. A check passes at once if the container is serving, fails at once if it is not serving yet, and fails after its timeout if it hangs. Once a serving container has passed a check, further checks would change nothing, so they are skipped until it hangs.
+//! Health checks of containers: `health`, or Kubernetes' three probes. A check passes at once if
+//! the container is serving, fails at once if it is not serving yet, and fails after its timeout if
+//! it hangs. Once a serving container has passed a check, further checks would change nothing, so
+//! they are skipped until it hangs.
 //!
-//! `startup` runs before the others and ends when it has passed. Failing `liveness` terminates a container, failing `readiness` makes it unready, and failing `health` does both. Without a check for readiness, a container is ready when its start-up time is over.
+//! `startup` runs before the others and ends when it has passed. Failing `liveness` terminates a
+//! container, failing `readiness` makes it unready, and failing `health` does both. Without a check
+//! for readiness, a container is ready when its start-up time is over.
 
 use super::{ContainerRun, Phase, World};
 use crate::view::ContainerStatus;
@@ -48,7 +53,8 @@ pub(in crate::world) struct Check {
     /// Whether the check has ever passed.
     has_passed: bool,
     last_pass_at: Time,
-    /// Whether the check has reached its success threshold and has not reached its failure threshold since.
+    /// Whether the check has reached its success threshold and has not reached its failure
+    /// threshold since.
     is_passing: bool,
 }
 
@@ -108,7 +114,8 @@ impl ContainerRun {
         }
     }
 
-    /// Marks all checks as passing, for a container that was already running when the simulation began.
+    /// Marks all checks as passing, for a container that was already running when the simulation
+    /// began.
     pub(super) fn pass_checks(&mut self) {
         for check in &mut self.checks {
             check.has_passed = true;
@@ -178,7 +185,8 @@ impl World {
         }
     }
 
-    /// Runs a check that is due or has timed out. Returns `false` if the caller must still set the container's timer, and `true` if it is set or the container is being stopped.
+    /// Runs a check that is due or has timed out. Returns `false` if the caller must still set the
+    /// container's timer, and `true` if it is set or the container is being stopped.
     pub(super) fn run_health_check(
         &mut self,
         node: NodeId,

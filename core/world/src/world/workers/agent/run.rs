@@ -93,7 +93,8 @@ impl World {
         self.set_phase(node, container, Phase::Running, due);
     }
 
-    /// Handles the timer of a running container, which completes its work, fails, finishes starting up, or is checked.
+    /// Handles the timer of a running container, which completes its work, fails, finishes starting
+    /// up, or is checked.
     pub(super) fn on_running_due(
         &mut self,
         node: NodeId,

@@ -37,7 +37,8 @@ sections! { $ balance_picture:
     }
 
     {
-    // Explanations of a routing decision. The placeholders are the task, the worker, its score, another worker and that worker's score.
+    // Explanations of a routing decision. The placeholders are the task, the worker, its score,
+    // another worker and that worker's score.
     BalanceWent: "{0} went to {1}.", "{0} 分给了 {1}。";
     BalanceWentTurn: "{0} went to {1}, whose turn it was.", "轮到 {1}，{0} 分给了它。";
     BalanceWentWeighted: "{0} went to {1}, whose turn it was by weight.", "按权重轮到 {1}，{0} 分给了它。";

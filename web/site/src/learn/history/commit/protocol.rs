@@ -1,7 +1,9 @@
-//! Two-phase commit, following the lesson's pseudocode. A script drives the run, which is recorded for a diagram.
+//! Two-phase commit, following the lesson's pseudocode. A script drives the run, which is recorded
+//! for a diagram.
 //!
-//! The model of `switchyard_explore` has no Prepare, Ack, lock or restart. That suits a search, but not a reader who compares a
-//! figure with the rules. The script chooses only what the rules leave open:
+//! The model of `switchyard_explore` has no Prepare, Ack, lock or restart. That suits a search, but
+//! not a reader who compares a figure with the rules. The script chooses only what the rules leave
+//! open:
 //!
 //! | Step | What happens |
 //! | --- | --- |
@@ -59,7 +61,8 @@ pub struct Protocol {
 }
 
 impl Protocol {
-    /// Runs the comma-separated steps of `script`, starting after the participants have locked their data and Prepare has been sent.
+    /// Runs the comma-separated steps of `script`, starting after the participants have locked
+    /// their data and Prepare has been sent.
     pub fn run(lanes: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
         let nodes = vec![Node::default(); lanes.len()];
         let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
@@ -93,7 +96,8 @@ impl Protocol {
         COORDINATOR + 1..self.nodes.len()
     }
 
-    /// Sets the clock to one past the last recorded event, so that steps with no visible effect take no time.
+    /// Sets the clock to one past the last recorded event, so that steps with no visible effect
+    /// take no time.
     fn tick(&mut self) {
         let Recording { marks, messages, .. } = &self.recording;
         let times = messages
@@ -207,7 +211,8 @@ impl Protocol {
         }
     }
 
-    /// Commits or aborts at a participant. The outcome is final, so a repeated decision has no effect.
+    /// Commits or aborts at a participant. The outcome is final, so a repeated decision has no
+    /// effect.
     fn finish(&mut self, lane: usize, outcome: Record) {
         if matches!(self.nodes[lane].disk, Some(Record::Commit | Record::Abort)) {
             return;
@@ -286,7 +291,8 @@ impl Protocol {
         });
     }
 
-    /// Removes and returns the in-flight messages from or to `lanes`, or all of them if `lanes` is empty.
+    /// Removes and returns the in-flight messages from or to `lanes`, or all of them if `lanes` is
+    /// empty.
     fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, MessageKind)> {
         let (taken, remaining) =
             take(&mut self.in_flight).into_iter().partition(|(message_index, _)| {
