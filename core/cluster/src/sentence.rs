@@ -43,7 +43,7 @@ pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     }
 }
 
-/// Formats a duration in its two largest units, such as `2 min 30 s`.
+/// Formats a duration in at most two units, such as `90 s` or `2 min 30 s`.
 pub fn span(seconds: u64) -> String {
     let (major, major_unit, minor, minor_unit) = match seconds {
         0..120 => (seconds, "s", 0, ""),

@@ -312,7 +312,7 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<Repl
 }
 
 /// Returns the time from the last message that `node` received from a leader until it first became
-/// a candidate.
+/// a pre-candidate or candidate.
 fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
     const FROM_LEADERS: [MessageKind; 3] =
         [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];

@@ -133,8 +133,9 @@ impl World {
         }
     }
 
-    /// Performs the effects in `out`. Trace notes and timers take effect at once, and the others as
-    /// soon as all earlier writes are durable.
+    /// Performs the effects in `out` and empties it. Trace notes and timers take effect at once.
+    /// The others wait until all earlier writes are durable, except for messages and refusals that
+    /// need not wait for the disk.
     #[inline]
     pub(super) fn perform<P: LedgerProtocol>(
         &mut self,

@@ -111,7 +111,8 @@ fn beats(
         .draw_round_axis(svg);
 }
 
-/// Converts `points` to pixels. Parts of the curve above the axis run along its top edge.
+/// Converts `points` to pixels. Parts of the curve that exceed the y axis's range run along the top
+/// of the chart.
 fn clip_curve(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
     let mut line = Vec::new();
     for pair in points.windows(2).filter(|pair| pair[0].0 >= scale.span.0) {
