@@ -135,14 +135,12 @@ async fn the_frame_is_painted_without_the_program() -> Result<()> {
         page.client.goto(&format!("{}play/", page.address)).await?;
         let error_text = page
             .wait_for("a sentence", async || {
-                Ok(page.evaluate::<Option<String>>(READ_ERROR, Vec::new()).await?)
+                page.evaluate::<Option<String>>(READ_ERROR, Vec::new()).await
             })
             .await?;
         ensure!(error_text.contains("Switchyard could not start"), "the page says {error_text:?}");
         let frame = page
-            .wait_for("paint", async || {
-                Ok(page.evaluate::<Option<Frame>>(FRAME, Vec::new()).await?)
-            })
+            .wait_for("paint", async || page.evaluate::<Option<Frame>>(FRAME, Vec::new()).await)
             .await?;
         ensure!(frame.top.width > 1_000.0 && frame.top.y == 0.0, "{frame:?}");
         ensure!(frame.stage.height > 300.0 && frame.lead.height > 60.0, "{frame:?}");

@@ -170,7 +170,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
                 self.on_ack(from, self.index_of(zxid), out)
             }
             Message::Commit { zxid } if follows_in(zxid.epoch) => {
-                drop(self.history.execute(self.index_of(zxid), out))
+                self.history.execute(self.index_of(zxid), out);
             }
             Message::Ping { epoch, last, commit } if follows_in(epoch) => {
                 self.on_ping(from, last, commit, out)

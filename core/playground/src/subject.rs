@@ -106,9 +106,8 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
         PictureKind::Paxos
     } else if !scenario.logs.is_empty()
         || scenario.script.iter().any(|step| is_about_logs(&step.input))
+        || scenario.control.as_ref().is_some_and(compacts_early)
     {
-        PictureKind::Logs
-    } else if scenario.control.as_ref().is_some_and(compacts_early) {
         PictureKind::Logs
     } else {
         PictureKind::Cluster
@@ -143,9 +142,9 @@ fn kind_from_policies(scenario: &Scenario) -> PictureKind {
         PictureKind::Cluster
     } else if scenario.redundancy.is_some() || policies.detector.is_some() {
         PictureKind::Detector
-    } else if sources.is_empty() {
-        PictureKind::Cluster
-    } else if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients {
+    } else if sources.is_empty()
+        || !policies.heal.is_empty() && policies.detect.is_some() && !has_clients
+    {
         PictureKind::Cluster
     } else if !policies.heal.is_empty() && nodes > 1 {
         PictureKind::Balance

@@ -1,5 +1,7 @@
 //! Inputs: the actions that a user or a script can apply to a run.
 
+#![allow(clippy::disallowed_names, reason = "`way` is a released field")]
+
 use super::{Client, Errors, Fails, Image, NodeSpec, Submit, TimedCondition};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};

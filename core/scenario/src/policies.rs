@@ -1,6 +1,8 @@
 //! The policies of a scenario. The key `detect` has two forms, which [`Policies`] stores in two
 //! fields.
 
+#![allow(clippy::disallowed_names, reason = "`place` is the key of the placement policy")]
+
 use super::{Binding, Client, Detect, Input};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, DeserializeSeed, MapAccess, Visitor};

@@ -50,9 +50,11 @@ impl SiteSection {
             Some(Self::Laboratory)
         } else if has_key(&SCENARIO) || has(&["\"nodes\":["]) {
             None
-        } else if has_key(&DEPLOYMENT) || has(&WORKLOAD) || has(&["digraph"]) && has(&["->"]) {
-            Some(Self::Playground)
-        } else if name.to_ascii_lowercase().ends_with(".swf") {
+        } else if has_key(&DEPLOYMENT)
+            || has(&WORKLOAD)
+            || has(&["digraph"]) && has(&["->"])
+            || name.to_ascii_lowercase().ends_with(".swf")
+        {
             Some(Self::Playground)
         } else if has(&RECORDED) || lines().take(4).any(has_vector_clock) {
             Some(Self::Laboratory)

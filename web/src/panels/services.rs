@@ -59,13 +59,10 @@ impl ServiceHealth {
         let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
         if any_status(|status| {
             matches!(status, ContainerStatus::Failed | ContainerStatus::BackingOff)
-        }) {
-            Self::Failing
-        } else if any_status(|status| {
+        }) || any_status(|status| {
             matches!(status, ContainerStatus::Unhealthy | ContainerStatus::Lost)
-        }) {
-            Self::Failing
-        } else if service.gave_up {
+        }) || service.gave_up
+        {
             Self::Failing
         } else if service.containers > 0
             && containers.clone().all(|container| container.stop.is_some())

@@ -2,6 +2,8 @@
 //! rejection reasons, with the numbers that were compared, or each plugin's score. It also names
 //! the winner and the tie-breaking rule.
 
+#![allow(clippy::disallowed_names, reason = "`own` and `least` are released fields")]
+
 use super::cluster::{NodeId, TemplateId};
 use super::profile::{Filter, Plugin, Tie};
 use super::taint::Effect;

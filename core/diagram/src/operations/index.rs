@@ -150,7 +150,7 @@ fn tokens(history: &History) -> BTreeMap<usize, (i64, usize)> {
     for (index, operation) in history.operations.iter().enumerate() {
         match (&operation.action, operation.answer()) {
             (Action::Acquire, Some(&Value::Int(token))) => {
-                drop(held.insert(operation.client, (token, index)))
+                held.insert(operation.client, (token, index));
             }
             (Action::Write(_) | Action::Append(_) | Action::Cas(..), _) => {
                 tokens.extend(held.get(&operation.client).map(|token| (index, *token)));

@@ -257,7 +257,7 @@ fn reads_before_writes(history: &History) -> ReadBeforeWrite<'_> {
         for access in operation.accesses() {
             match access {
                 Access::Read(key, value) if !written.contains(key) => {
-                    drop(prior_reads.insert((index, key), value))
+                    prior_reads.insert((index, key), value);
                 }
                 Access::Read(..) => {}
                 Access::Write(key, _) | Access::Append(key, _) => drop(written.insert(key)),

@@ -176,7 +176,7 @@ impl StateMachine {
                 self.sessions.insert(session, self.renewals);
             }
             Command::CloseSession(session) | Command::ExpireSession(session, _) => {
-                drop(self.sessions.remove(&session))
+                self.sessions.remove(&session);
             }
             _ => {}
         }

@@ -333,7 +333,7 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
                 for event in trace.iter() {
                     match event.kind {
                         EventKind::TaskFinished { task, attempt, .. } => {
-                            drop(done.insert((task, attempt), event.at))
+                            done.insert((task, attempt), event.at);
                         }
                         EventKind::TaskCompleted { task, attempt, .. } => {
                             let delay = event.at.since(done[&(task, attempt)]);

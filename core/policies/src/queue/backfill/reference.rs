@@ -307,7 +307,7 @@ impl DifferentialHarness {
         let machines = &mut self.machines;
         while let Some(index) = self.running.iter().position(|(_, end)| *end <= now) {
             // Vary the order of the running tasks, as workers and dispatchers do.
-            let ended = if now % 3 == 0 {
+            let ended = if now.is_multiple_of(3) {
                 self.running.swap_remove(index)
             } else {
                 self.running.remove(index)
