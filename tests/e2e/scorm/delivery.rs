@@ -53,10 +53,18 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
             type_source(page, draft).await?;
             page.wait_for_js("the stored draft", &format!("JSON.stringify(localStorage).includes('{draft}')")).await
         };
+        // The editor compiles its text after a pause, and the tests can run only if it compiles.
+        let wait_for_tests = async |can_run: bool| {
+            let script = format!("{LESSON_PRELUDE} {EDITOR} return one('run-tests').ariaDisabled");
+            let expected = json!((!can_run).to_string());
+            page.wait_for("the state of the tests' button", async || Ok((moodle.run(&script).await? == expected).then_some(()))).await
+        };
         open().await?;
         type_draft("// An early draft").await?;
+        wait_for_tests(false).await?;
         moodle.run("window.otherComputer = { ...localStorage }").await?;
         type_source(page, solution).await?;
+        wait_for_tests(true).await?;
         moodle.run(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()")).await?;
         moodle.expect_sent(100).await?;
         type_draft("// A later edit").await?;

@@ -58,9 +58,13 @@ impl ServiceHealth {
         };
         let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
         if any_status(|status| {
-            matches!(status, ContainerStatus::Failed | ContainerStatus::BackingOff)
-        }) || any_status(|status| {
-            matches!(status, ContainerStatus::Unhealthy | ContainerStatus::Lost)
+            matches!(
+                status,
+                ContainerStatus::Failed
+                    | ContainerStatus::BackingOff
+                    | ContainerStatus::Unhealthy
+                    | ContainerStatus::Lost
+            )
         }) || service.gave_up
         {
             Self::Failing
