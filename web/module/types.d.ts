@@ -58,8 +58,8 @@ export interface BrokenError extends Error {
 }
 
 /**
- * An event about the size of the cluster or the place of its data. `pool` is a place among the
- * scenario's pools.
+ * An event about the size of the cluster or the placement of its data. `pool` is an index into the
+ * scenario's node pools.
  */
 export type Adjustment =
   /**
@@ -77,25 +77,25 @@ export type Adjustment =
     to: number;
   }
   /**
-   * Nodes are ordered for so many containers and tasks that fit nowhere; for none, to keep the pool's
-   * minimum.
+   * New nodes are requested for `pending` containers and tasks that fit nowhere or, if `pending` is 0,
+   * to keep the pool's minimum size.
    */
   | { event: "nodes_ordered"; nodes: number; pending: number; pool: number }
-  /** One node is ordered that costs less than so many others. */
+  /** One cheaper node is requested to replace `replaces` others. */
   | { event: "replacement_ordered"; pool: number; replaces: number }
   /** A node of a pool is drained, and then removed. */
   | { event: "node_retiring"; node: NodeId; reason: Retirement }
-  /** Its drain took too long: it stays. */
+  /** The node is kept because draining it took too long. */
   | { event: "node_kept"; node: NodeId }
-  /** The nodes that are to hold data have changed; so many copies are to be made. */
+  /** The set of nodes that should hold data changed, and `copies` shard copies must be made. */
   | { copies: number; event: "rebalance_planned"; nodes: number }
   /** A shard is being copied. */
   | { event: "shard_copying"; from: NodeId; shard: number; to: NodeId }
-  /** One end of the copy failed; it is begun anew. */
+  /** The source or destination of a shard copy failed, so the copy starts again. */
   | { event: "shard_copy_aborted"; from: NodeId; shard: number; to: NodeId }
-  /** The shard map names a new holder, in the place of another or of a copy that was lost. */
+  /** The shard map now lists `to` as a holder of the shard, replacing `from` or a lost replica. */
   | { event: "shard_moved"; from: NodeId | null; shard: number; to: NodeId }
-  /** The last copies of so many shards went with a node. */
+  /** The last replicas of `shards` shards were lost with a node. */
   | { event: "shards_lost"; node: NodeId; shards: number }
   /** A read came to a node that does not have its shard, and goes back to the dispatcher. */
   | { event: "read_misdirected"; shard: number; task: TaskId };
@@ -246,21 +246,23 @@ export interface AlarmRule {
   objective?: number | null;
   /** Window of rates and ratios; the rule is evaluated 60 times per window. Default 1 minute. */
   over?: Duration;
-  /** Script steps to run each time the alert fires; their `at` counts from the firing. Default: none. */
+  /**
+   * Script steps to run each time the alert fires; their `at` counts from the firing. Default: none.
+   */
   then?: Step[];
 }
 
 /** An alarm. */
 export interface AlarmView {
-  /** How often it has fired. */
+  /** The number of times that the alarm has fired. */
   fired: number;
-  /** Whether it has held for long enough. */
+  /** Whether the condition has been true for long enough to fire the alarm. */
   firing: boolean;
-  /** Whether its rule holds. */
+  /** Whether the alarm's condition is true. */
   holds: boolean;
-  /** Its name. */
+  /** The name of the alarm. */
   name: string;
-  /** Its metric at the last evaluation; a ratio of nothing has no value. */
+  /** The value of the alarm's metric at the last evaluation; `null` for a ratio without samples. */
   value: number | null;
 }
 
@@ -284,13 +286,13 @@ export interface Amounts {
   memory?: number | null;
 }
 
-/** Why an append was refused. */
+/** The reason why an append was rejected. */
 export type AppendRule =
   /** The sender's term is over. */
   | "stale_term"
   /** The log ends before the entry that the append follows. */
   | "log_too_short"
-  /** That entry is of another term. */
+  /** The entry that the append follows has a different term in the follower's log. */
   | "term_differs";
 
 /** Arrival process of a task source. */
@@ -364,46 +366,48 @@ export type AutoscalerPolicy =
 
 /** One horizontal autoscaler. */
 export interface AutoscalerView {
-  /** How often it changed their number. */
+  /** The number of times that the autoscaler changed the desired number. */
   changes: number;
   /**
-   * The processors that a container should request by its use so far, with the lower and the upper
-   * bound.
+   * The recommended CPU request per container, based on usage so far, with its lower and upper bounds.
    */
   cpu: RequestAdvice | null;
-  /** Its service. */
+  /** The name of the scaled service. */
   name: string;
-  /** The most that there were to be. */
+  /** The highest desired number of containers so far. */
   peak: number;
-  /** Containers that there are to be. */
+  /** The desired number of containers. */
   replicas: number;
-  /** How often a change went the other way than the one before. */
+  /** The number of changes in the opposite direction to the previous change. */
   reversals: number;
 }
 
 /** The availability of a redundant service. */
 export interface AvailabilityFigures {
-  /** The same in minutes down a year. */
+  /** The measured availability as minutes of downtime per year. */
   downtime: number;
-  /** How often a spare took over. */
+  /** The number of times that a spare took over. */
   failovers: number;
-  /** What the formula expects. Takeovers and common causes enter it to the first order. */
+  /**
+   * The availability predicted by the analytic formula, which includes failovers and common-cause
+   * failures to first order.
+   */
   formula: number;
-  /** The share of the run in which they did. */
+  /** The fraction of the run in which the service was up. */
   measured: number;
-  /** Their mean length. */
+  /** The mean time to recover, which is the mean length of an outage. */
   mttr: number;
-  /** The measured figure in nines; none without an outage. */
+  /** The measured availability in nines; `null` if there was no outage. */
   nines: number | null;
-  /** The formula for fewer and more spares. */
+  /** The formula's predictions for smaller and larger numbers of spares. */
   options: SpareOption[];
-  /** How many outages began. */
+  /** The number of outages that began. */
   outages: number;
-  /** The price of an hour. */
+  /** The price per hour. */
   price: number;
   /** The longest span of writes that a spare lacked. */
   rpo: number;
-  /** Whether enough units serve. */
+  /** Whether enough units are serving for the service to be up. */
   up: boolean;
 }
 
@@ -613,8 +617,8 @@ export type BalancePolicy =
   | { script: Script };
 
 /**
- * A round and a replica, compared in this order and written `2.3` for round 2 of n3. The default is
- * below all ballots.
+ * A Paxos ballot number: a round and a replica, compared in this order and written `2.3` for round 2
+ * of replica n3. The default is below all ballots.
  */
 export type Ballot = string;
 
@@ -628,11 +632,17 @@ export interface Batch {
   late?: Speculation;
   /** Delay scheduling: the time for which a job declines nodes that do not hold its input. */
   locality_wait?: Duration;
-  /** Hierarchical queues, each with a guaranteed share of the cluster. Default: 1 queue for all jobs. */
+  /**
+   * Hierarchical queues, each with a guaranteed share of the cluster. Default: 1 queue for all jobs.
+   */
   queues?: BatchQueue[];
-  /** Reclaiming: whether a queue below its guaranteed share preempts tasks of queues above theirs. */
+  /**
+   * Reclaiming: whether a queue below its guaranteed share preempts tasks of queues above theirs.
+   */
   reclaim?: boolean;
-  /** Speculative execution: whether a straggler gets a backup copy. The first copy to finish counts. */
+  /**
+   * Speculative execution: whether a straggler gets a backup copy. The first copy to finish counts.
+   */
   speculate?: boolean;
   /** Straggler injection: tasks that are slowed down at random. Default: no stragglers. */
   stragglers?: Stragglers | null;
@@ -654,21 +664,26 @@ export interface BatchJob {
 
 /** One job. */
 export interface BatchJobView {
-  /** For how many members it holds room that it does not use yet. */
+  /** The number of gang members for which the job holds capacity that it does not use yet. */
   held: number;
-  /** Its name. */
+  /** The name of the job. */
   name: string;
-  /** Its stages. */
+  /** The stages of the job. */
   stages: BatchStageView[];
-  /** How far it is. */
+  /** The status of the job. */
   status: BatchStatus;
-  /** Seconds from its arrival to its end. */
+  /** The seconds from the job's arrival to its end. */
   turnaround: number | null;
-  /** Seconds from its arrival to its first task's start, or until now. */
+  /**
+   * The seconds from the job's arrival to the start of its first task, or until now if none has
+   * started.
+   */
   wait: number;
 }
 
-/** Batch queue with a guaranteed share of the cluster. Its usage is measured by its dominant resource. */
+/**
+ * Batch queue with a guaranteed share of the cluster. Its usage is measured by its dominant resource.
+ */
 export interface BatchQueue {
   /** Maximum usage including borrowed capacity, as a share of the cluster from 0 to 1. Default 1. */
   max?: number;
@@ -683,17 +698,19 @@ export interface BatchQueue {
   weight?: number;
 }
 
-/** One queue; shares are of the whole cluster. */
+/** One job queue. Its shares are fractions of the whole cluster. */
 export interface BatchQueueView {
-  /** How many queues it is a part of. */
+  /** The number of ancestors in the queue hierarchy. */
   depth: number;
-  /** The share that it is guaranteed. */
+  /** The share that the queue is guaranteed. */
   guaranteed: number;
-  /** Its name. */
+  /** The name of the queue. */
   name: string;
-  /** The share that its running tasks hold. */
+  /** The share that the queue's running tasks hold. */
   share: number;
-  /** The longest time for which it had tasks waiting that its guarantee covers, seconds. */
+  /**
+   * The longest time for which the queue had waiting tasks that fit within its guarantee, in seconds.
+   */
   starved: number;
 }
 
@@ -732,87 +749,92 @@ export interface BatchStage {
 
 /** One stage of a job. */
 export interface BatchStageView {
-  /** The class of its tasks. */
+  /** The class of the stage's tasks. */
   class: ClassId;
-  /** How many copies run besides. */
+  /** The number of speculative copies that are running in addition. */
   copies: number;
-  /** How many are done. */
+  /** The number of completed tasks. */
   done: number;
-  /** How many fetch their input. */
+  /** The number of tasks that are fetching their input. */
   fetching: number;
-  /** How many are at their work. */
+  /** The number of tasks that are doing their work. */
   running: number;
-  /** How many it has. */
+  /** The total number of tasks in the stage. */
   tasks: number;
 }
 
-/** How far a job is. */
+/** The status of a batch job. */
 export type BatchStatus =
-  /** It has not arrived. */
+  /** The job has not arrived yet. */
   | "expected"
-  /** None of its tasks runs. */
+  /** None of the job's tasks is running. */
   | "waiting"
-  /** Some do. */
+  /** At least one of the job's tasks is running. */
   | "running"
-  /** All are done. */
+  /** All of the job's tasks are completed. */
   | "done"
-  /** One was rejected. */
+  /** One of the job's tasks was rejected. */
   | "failed";
 
 /** Jobs, queues, and what preemption and speculation have cost. */
 export interface BatchView {
   /** Speculative copies that were launched. */
   copies: number;
-  /** Those that finished before their original. */
+  /** The number of speculative copies that finished before their original. */
   copies_won: number;
-  /** Jobs that are done. */
+  /** The number of completed jobs. */
   done: number;
-  /** In the order of the scenario. */
+  /** The jobs, in scenario order. */
   jobs: BatchJobView[];
-  /** Of the starts of tasks with input, the share on a node that holds it. */
+  /**
+   * The fraction of task starts that were on a node holding the task's input, among tasks that have
+   * input.
+   */
   locality: number | null;
-  /** Tasks that were recalled for another queue's share. */
+  /** The number of tasks that were preempted for another queue's guaranteed share. */
   preempted: number;
-  /** In the order of the scenario. */
+  /** The queues, in scenario order. */
   queues: BatchQueueView[];
-  /** Their mean time from arrival to end, seconds. */
+  /** The mean time from arrival to completion of the completed jobs, in seconds. */
   turnaround: number | null;
   /** Processor seconds of work that was lost: since a checkpoint, or to a faster copy. */
   wasted: number;
 }
 
-/** Node hours times price. */
+/** The cost of the nodes: node hours multiplied by price. */
 export interface Bill {
-  /** One for each pool that had a node, and for each price of the other nodes. */
+  /** One line for each pool that had a node, and one for each price among the other nodes. */
   lines: BillLine[];
   /** The hours of all nodes. */
   node_hours: number;
-  /** The sum of its lines. */
+  /** The total cost of all lines. */
   total: number;
 }
 
-/** The nodes of one type. */
+/** A line of the bill, covering the nodes of one type. */
 export interface BillLine {
-  /** How long they were in service, together. */
+  /** The total hours for which the nodes were in service. */
   hours: number;
-  /** Their pool; empty for nodes of no pool. */
+  /** The name of the nodes' pool, or empty for nodes outside any pool. */
   pool: string;
-  /** What an hour of one costs. */
+  /** The price per node hour. */
   price: number;
 }
 
 /** Binding: the moment at which a task is assigned to a node. */
 export type Binding =
-  /** Early binding: the balancer picks a node on arrival, and the task waits in that node's queue. */
+  /**
+   * Early binding: the balancer picks a node on arrival, and the task waits in that node's queue.
+   */
   | "early"
   /** Late binding: the task waits in one central queue until a node has capacity for it. */
   | "late";
 
-/** A task that does I/O. */
+/** A task that is blocked on I/O. */
 export interface BlockedView {
-  /** Which. */
+  /** The blocked task. */
   task: TaskView;
-  /** When the I/O is done. */
+  /** The time at which the I/O completes. */
   until: Seconds;
 }
 
@@ -841,17 +863,19 @@ export type Bounds = {
   min?: number | string | null;
 } | number | string | boolean;
 
-/** A branch of a session: acting in the past opens one, and the old future stays. */
+/**
+ * A branch of a session's timeline. Acting in the past creates a new branch and preserves the old one.
+ */
 export interface Branch {
-  /** When it left it. */
+  /** The time at which the branch left its parent. */
   from: Seconds | null;
-  /** Its number. */
+  /** The branch's number. */
   id: number;
-  /** How far it has been simulated. */
+  /** The time up to which the branch has been simulated. */
   known_until: Seconds;
-  /** The name that the user gave it. */
+  /** The name that the user gave the branch. */
   name: string | null;
-  /** The branch that it left; `null` for the first. */
+  /** The parent branch, or `null` for the first branch. */
   parent: number | null;
 }
 
@@ -866,13 +890,13 @@ export interface Budget {
   min_available?: Portion | null;
 }
 
-/** A scenario that comes with the program. */
+/** A built-in scenario. */
 export interface BuiltinScenario {
-  /** How it is called: what `new Session` takes. */
+  /** The scenario's name, as accepted by `new Session`. */
   key: string;
-  /** One or two sentences. */
+  /** A description in one or two sentences. */
   summary: string;
-  /** Its title. */
+  /** The scenario's title. */
   title: string;
 }
 
@@ -880,49 +904,67 @@ export interface BuiltinScenario {
 export interface Call {
   /** Class that is called. */
   class: string;
-  /** Whether it begins together with its neighbours in the list that are parallel too. Default false. */
+  /**
+   * Whether the call starts together with the adjacent calls in the list that are also parallel.
+   * Default false.
+   */
   parallel?: boolean;
-  /** Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache. Default 1. */
+  /**
+   * Probability that a task makes the call, from 0 to 1, such as the miss rate of a cache. Default 1.
+   */
   probability?: number | string;
 }
 
-/** Why a candidate asks for votes. */
+/** The kind of campaign for which a candidate requests votes. */
 export type Campaign =
-  /** To learn whether it could win; nothing changes by the answer (dissertation section 9.6). */
+  /**
+   * A trial to learn whether the candidate could win. Replying changes no state (dissertation section
+   * 9.6).
+   */
   | "pre_vote"
-  /** To be elected. */
+  /** A normal election. */
   | "election"
-  /** To be elected at the leader's own wish: stickiness does not apply (dissertation section 3.10). */
+  /**
+   * An election that the leader asked for, so leader stickiness does not apply (dissertation section
+   * 3.10).
+   */
   | "transfer";
 
-/** Something a decision weighed. */
+/** An option that a policy considered in a decision. */
 export interface Candidate {
-  /** The number it was compared by; what it means is the policy's `Measure`. */
+  /**
+   * The value that candidates were compared by. The policy's `Measure` defines its meaning.
+   */
   score: number;
-  /** How it fared. */
+  /** The outcome for this candidate. */
   verdict: Verdict;
-  /** What it was. */
+  /** The task, node or container that was considered. */
   who: Who;
 }
 
-/** Why tasks are unfinished. Of several, the first is told. */
+/**
+ * The reason why tasks are unfinished. If several apply, the first in declaration order is reported.
+ */
 export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "held_workers" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress" | "deaf_leader";
 
-/** Why something happened. */
+/** The chain of causes that explains an event. */
 export interface Chain {
-  /** The event itself, and after each what it follows from. Invariant: descending numbers. */
+  /**
+   * The explained event, followed by its cause, that event's cause, and so on. Invariant: sequence
+   * numbers descend.
+   */
   links: ChainLink[];
-  /** Where the last link comes from. */
+  /** The origin of the last link. */
   origin: Origin;
 }
 
 /** One event of a chain. */
 export interface ChainLink {
-  /** Something else that belongs to its reason. */
+  /** A contributing cause, which the chain does not follow. */
   beside: [How, Seq] | null;
-  /** How it follows from the next link; of the last one, from its origin. */
+  /** The event's relation to the next link or, for the last link, to the chain's origin. */
   how: How;
-  /** Which. */
+  /** The sequence number of the event. */
   seq: Seq;
 }
 
@@ -964,13 +1006,13 @@ export type Circuit =
   /** No call passes. */
   | "open";
 
-/** A claim and what became of it. */
+/** An expectation together with the value that the run produced for it. */
 export interface Claim {
-  /** What it must lie between. */
+  /** The bounds within which the value must lie. */
   bounds: ClaimBounds;
-  /** The figure's name. */
+  /** The name of the metric, or the text of the condition. */
   name: string;
-  /** What it is; `null` when the run has no such figure. */
+  /** The measured value, or `null` if the run has no value for this name. */
   value: number | null;
 }
 
@@ -980,38 +1022,38 @@ export interface ClaimBounds {
   min?: number;
 }
 
-/** One code of one student, or a student without a code. */
+/** One completion code of one student, or a student without a code. */
 export interface ClassEntry {
-  /** The code. */
+  /** The completion code. */
   code: string;
-  /** The exercise as the code names it; empty without a code. */
+  /** The name of the exercise in the code, or empty if there is no code. */
   exercise: string;
   /** The student id in the code; empty when it has none. */
   given_to: string;
   /** The student's id. It is empty if it is missing, rounded, or shared with a classmate. */
   id: string;
-  /** The number that all entries with this code share, when several students handed it in. */
+  /** The group number shared by all entries with this code, if several students submitted it. */
   identical: number | null;
-  /** Its line in the text, counted from 1. */
+  /** The entry's line number in the text, counted from 1. */
   line: number;
-  /** The student's mail address, likewise. */
+  /** The student's email address. It is empty if it is missing or shared with a classmate. */
   mail: string;
   /** The student's number in one Moodle assignment, or empty. Grades cannot be imported by it. */
   moodle_participant: string;
-  /** The student; "line 7" where the text names none. */
+  /** The student's name, or a label such as "line 7" if the text has none. */
   name: string;
   /** The student's number in the class, from 0: namesakes have different ones. */
   student: number;
-  /** The title of a teacher's own exercise; else empty. */
+  /** The exercise's title if it is a teacher's custom exercise, and otherwise empty. */
   title: string;
-  /** What the replay found. */
+  /** The result of replaying the code. */
   verdict: CodeVerdict;
 }
 
 /** A class of tasks: one source of the workload, one colour on the page. */
 export type ClassId = number;
 
-/** What a class handed in. */
+/** The submissions of a class, and the options for checking them. */
 export interface ClassOptions {
   /** The teacher's own exercises, each a link or the text of a file. */
   exercises?: string[];
@@ -1025,7 +1067,7 @@ export interface ClassOptions {
 export interface ClassReport {
   /** CSV with a row for each entry. */
   csv: string;
-  /** In the order of the text. */
+  /** The checked entries, in the order of the submitted text. */
   entries: ClassEntry[];
   /** CSV with a row for each student and a column for each exercise. */
   gradebook: string;
@@ -1033,23 +1075,25 @@ export interface ClassReport {
   notes: string[];
   /** The counts in one sentence. */
   summary: string;
-  /** The notes and the entries for a page. */
+  /** The notes and the entries as markup for a page. */
   table: Markup;
 }
 
 /** A class of tasks. */
 export interface ClassView {
-  /** Which. */
+  /** The ID of the class. */
   id: ClassId;
-  /** Figures of its tasks alone. */
+  /** The metrics of the tasks in this class. */
   metrics: Summary;
-  /** Its name. */
+  /** The name of the class. */
   name: string;
 }
 
 /** Client settings: timeouts, deadlines and cancellation. */
 export interface Client {
-  /** Cancellation: whether the client sends a message to cancel each attempt that it stops waiting for. */
+  /**
+   * Cancellation: whether the client sends a message to cancel each attempt that it stops waiting for.
+   */
   cancel?: boolean;
   /** Deadline of a request across all its attempts. Default: no deadline. */
   deadline?: Duration | null;
@@ -1062,34 +1106,39 @@ export interface Client {
   timeout?: Duration | null;
 }
 
-/** Figures of the outermost clients, unless said otherwise. */
+/**
+ * Client metrics. Unless stated otherwise, they cover only the outermost clients, not calls between
+ * tiers.
+ */
 export interface ClientFigures {
-  /** Attempts for each request. */
+  /** The mean number of attempts per request. */
   amplification: number;
-  /** Those answered in time. */
+  /** The number of requests answered in time. */
   answered: number;
-  /** Attempts at them. */
+  /** The total number of attempts across all requests. */
   attempts: number;
-  /** How long ago the last such second ended; the length of the run if there was none. */
+  /**
+   * The time since the last second of outage ended, or the length of the run if there was no outage.
+   */
   calm: number;
   /** The first clients of each source. */
   each: ClientView[];
-  /** Those given up. */
+  /** The number of requests that the clients gave up on. */
   failed: number;
   /** The failed requests by their reason. */
   failures: FailureCount[];
-  /** Answers in time, per second after the warm-up. */
+  /** The number of requests answered in time per second, after the warm-up. */
   goodput: number;
-  /** From the start of a request to its answer. */
+  /** The time from the start of a request to its answer. */
   latency: Stat;
-  /** By source. */
+  /** The metrics of each workload source. */
   layers: LayerFigures[];
   /**
-   * Whole seconds in which more than 10 % of the requests failed or stalled, and those after them
-   * until the next answer.
+   * The total outage: the whole seconds in which more than 10 % of the requests failed or stalled, and
+   * the seconds that follow until the next answer.
    */
   outage: number;
-  /** Requests that were begun. */
+  /** The number of requests started. */
   requests: number;
   /**
    * The share of answered requests among those that began after the warm-up and have ended, are
@@ -1104,39 +1153,39 @@ export interface ClientFigures {
 
 /** One client. */
 export interface ClientView {
-  /** The state of its breaker, the most open of several. */
+  /** The state of the client's circuit breaker or, if it has several, of the most open one. */
   circuit: Circuit | null;
-  /** Its source's class. */
+  /** The task class of the client's source. */
   class: ClassId;
-  /** Whether it gave up the last request that ended. */
+  /** Whether the client gave up on its most recently ended request. */
   gave_up: boolean;
-  /** The most attempts that it allows itself in flight. */
+  /** The client's concurrency limit: the maximum number of attempts in flight. */
   limit: number | null;
-  /** Its number in its source, from 0. */
+  /** The index of the client within its source, from 0. */
   number: number;
-  /** Its open requests. */
+  /** The number of the client's open requests. */
   open: number;
-  /** Those of them that have had a failure or a second attempt. */
+  /** The number of open requests that have had a failure or a second attempt. */
   retrying: number;
 }
 
-/** What a code proves. */
+/** The result of checking a completion code. */
 export type CodeVerdict =
-  /** Its inputs solve the exercise. */
+  /** The code's inputs solve the exercise. */
   | "solved"
-  /** They do, and an earlier version of the program gave the code. */
+  /** The code's inputs solve the exercise, and an earlier version of the program issued the code. */
   | "solved_earlier"
-  /** They do not, or the exercise does not allow them. */
+  /** The code's inputs do not solve the exercise, or break its rules. */
   | "unsolved"
   /** Characters were changed or are missing. */
   | "damaged"
-  /** Its exercise is neither built in nor among those given. */
+  /** The code's exercise is neither built in nor among the teacher's exercises. */
   | "unknown_exercise"
   /** The student's line or mail holds no code. */
   | "no_code"
-  /** The code was given to another student of the class. */
+  /** The code was issued to another student of the class. */
   | "other_student"
-  /** A file of the student could not be read, or it is unclear whose the code is. */
+  /** A file of the student could not be read, or the code's owner is unclear. */
   | "not_read";
 
 /**
@@ -1357,31 +1406,31 @@ export type ConsensusPolicy =
 
 /** A decision with its reason. */
 export type ConsensusWhy =
-  /** It follows from here on. */
+  /** The replica became a follower. */
   | { leader: ReplicaId | null; reason: FollowReason; term: Term; why: "became_follower" }
-  /** It asks whether it could win `term`. */
+  /** The replica started a pre-vote for `term`. */
   | { term: Term; why: "became_pre_candidate" }
-  /** It campaigns. */
+  /** The replica started an election. */
   | { campaign: Campaign; term: Term; why: "became_candidate" }
-  /** It leads: so many voters of so many granted it. */
+  /** The replica became the leader with the votes of `granted` out of `voters` replicas. */
   | { granted: number; term: Term; voters: number; why: "became_leader" }
-  /** It is due to campaign, but has no vote itself. */
+  /** The replica's election timer expired, but the replica is not a voter. */
   | { term: Term; why: "cannot_campaign" }
-  /** It answered a request for a vote. */
+  /** The replica answered a vote request. */
   | {
     campaign: Campaign;
     candidate: ReplicaId;
     candidate_last: LastEntry;
     granted: boolean;
     own_last: LastEntry;
-    /** Its own term before the request. */
+    /** The voter's term before the request. */
     own_term: Term;
     rule: VoteRule;
     term: Term;
     voted_for: ReplicaId | null;
     why: "voted";
   }
-  /** It was answered. */
+  /** The replica received a reply to its vote request. */
   | {
     from: ReplicaId;
     granted: boolean;
@@ -1390,7 +1439,10 @@ export type ConsensusWhy =
     votes: number;
     why: "vote_counted";
   }
-  /** It stored entries of the leader, after cutting its log after `cut_after` when that is not `null`. */
+  /**
+   * The follower stored the leader's entries, first truncating its log after `cut_after` if that is
+   * set.
+   */
   | {
     cut_after: Index | null;
     leader: ReplicaId;
@@ -1398,11 +1450,11 @@ export type ConsensusWhy =
     prev_log_index: Index;
     why: "append_accepted";
   }
-  /** It refused them. */
+  /** The follower rejected the leader's entries. */
   | {
     hint: [Index, Term] | null;
     leader: ReplicaId;
-    /** What it has there itself. */
+    /** The term of the follower's own entry at `prev_log_index`. */
     own_term: Term | null;
     prev_log_index: Index;
     prev_log_term: Term;
@@ -1410,9 +1462,9 @@ export type ConsensusWhy =
     term: Term;
     why: "append_rejected";
   }
-  /** The leader goes back in the log of a follower. */
+  /** The leader moved a follower's `next_index` back. */
   | { from: Index; peer: ReplicaId; to: Index; why: "stepped_back" }
-  /** The leader counted: a quorum has everything up to here. */
+  /** The leader advanced its commit index, because a quorum has all entries up to `to`. */
   | { from: Index; term: Term; to: Index; why: "commit_advanced" }
   /**
    * A quorum has everything up to `quorum_index`, but that entry is of an earlier term (section
@@ -1421,9 +1473,9 @@ export type ConsensusWhy =
   | { entry_term: Term; quorum_index: Index; term: Term; why: "commit_held_back" }
   /** A follower learned how far the leader has committed. */
   | { from: Index; leader_commit: Index; to: Index; why: "commit_learned" }
-  /** Its log was cut up to `base`: the rest is in its snapshot. */
+  /** The replica discarded its log up to `base`, which its snapshot covers. */
   | { base: Index; last_included_index: Index; why: "log_compacted" }
-  /** A follower needs what is no longer in the log. */
+  /** The leader sent a snapshot chunk, because a follower needs compacted entries. */
   | {
     last_included_index: Index;
     length: number;
@@ -1431,32 +1483,29 @@ export type ConsensusWhy =
     peer: ReplicaId;
     why: "snapshot_sent";
   }
-  /**
-   * A snapshot took the place of the log up to `last_included_index`; so many entries after it could
-   * stay.
-   */
+  /** A snapshot replaced the log up to `last_included_index`; `kept` later entries were retained. */
   | { kept: number; last_included_index: Index; last_included_term: Term; why: "snapshot_installed" }
-  /** A snapshot was not needed: all that is in it is committed here. */
+  /** A snapshot was ignored, because the replica has already committed everything that it covers. */
   | { commit_index: Index; last_included_index: Index; why: "snapshot_ignored" }
   /** A read may be answered. */
   | { index: Index; round: number; rule: ReadRule; why: "read_confirmed" }
   /** A read waits until the leader has committed an entry of its own term. */
   | { commit_index: Index; term: Term; why: "read_waits" }
-  /** A transfer went on. */
+  /** A leadership transfer reached a new stage. */
   | { step: TransferStep; to: ReplicaId; why: "transfer" }
-  /** The members are others from this entry on, committed or not. */
+  /** The membership entry at `index` took effect, whether or not it is committed. */
   | { index: Index; membership: Membership; why: "membership_taken" }
-  /** The entry that changed the members was cut off the log: those before count again. */
+  /** A membership entry was truncated from the log, so the previous membership applies again. */
   | { index: Index; membership: Membership; why: "membership_reverted" }
-  /** The members are settled. */
+  /** A membership entry was committed. */
   | { index: Index; membership: Membership; why: "membership_committed" }
   /** A request was refused. */
   | { reason: Refusal; why: "request_refused" }
-  /** So many voters of so many were heard of since the last check. */
+  /** The leader has heard from `heard` out of `voters` replicas since the last quorum check. */
   | { heard: number; holds: boolean; voters: number; why: "quorum_checked" }
   /** A lease ended before it was renewed. */
   | { round: number; why: "lease_ended" }
-  /** A message or a timer was for another time. */
+  /** A message or timer was ignored because it is outdated. */
   | { from: ReplicaId | null; term: Term; timer: Timer | null; why: "ignored" };
 
 /** A container, numbered in the order in which they were recorded. */
@@ -1464,106 +1513,109 @@ export type ContainerId = number;
 
 /** The status of a container in the ledger. */
 export type ContainerStatus =
-  /** It waits for a node. */
+  /** The container waits for a node. */
   | "pending"
-  /** A node was chosen, which has not begun yet. */
+  /** A node has been chosen, but has not begun to start the container. */
   | "placed"
-  /** Its node fetches the image. */
+  /** The node is pulling the container's image. */
   | "pulling"
-  /** It runs, and a check that it has to pass has not yet, or does not any more. */
+  /** The container runs, but a required check has not passed yet or no longer passes. */
   | "started"
-  /** It runs, and passes its health check if it has one. */
+  /** The container runs, and passes its health check if it has one. */
   | "ready"
-  /** It fails its health check: it is being stopped, or goes on marked so. */
+  /**
+   * The container fails its health check. It is either being stopped or keeps running with this
+   * status.
+   */
   | "unhealthy"
-  /** It failed, and its node waits before it starts it again. */
+  /** The container failed, and its node is waiting before restarting it. */
   | "backing_off"
-  /** It was told to end. */
+  /** The container has been ordered to stop. */
   | "stopping"
-  /** Its work is done. */
+  /** The container has finished its work. */
   | "completed"
-  /** It failed and is not started again. */
+  /** The container failed and will not be restarted. */
   | "failed"
-  /** Its node was declared dead, and it stays bound to it for now. */
+  /** The container's node was declared dead, and the container stays bound to it for now. */
   | "lost";
 
-/** All containers, in numbers. */
+/** Container counts across all services. */
 export interface ContainerTally {
-  /** How many keep a node from being drained. */
+  /** The number of containers that keep a node from being drained. */
   blocked: number;
-  /** How many have completed. */
+  /** The number of completed containers. */
   completed: number;
-  /** How many there are to be. */
+  /** The desired number of containers. */
   desired: number;
-  /** How often a container was taken away from a node that is lost. */
+  /** The number of times that a container was taken away from a lost node. */
   displaced: number;
-  /** How often a container was moved off a node that is drained. */
+  /** The number of times that a container was evicted from a draining node. */
   evicted: number;
-  /** How many failed for good. */
+  /** The number of containers that failed permanently. */
   failed: number;
-  /** How many wait for a node. */
+  /** The number of containers that wait for a node. */
   pending: number;
-  /** How many there are. */
+  /** The number of existing containers. */
   present: number;
-  /** How many of them are ready. */
+  /** The number of ready containers. */
   ready: number;
-  /** How often containers were started again. */
+  /** The number of container restarts. */
   restarts: number;
 }
 
 /** A container. */
 export interface ContainerView {
-  /** How many times it was placed. */
+  /** The number of times that the container has been placed. */
   attempt: number;
-  /** What it holds of its node: processors, memory, disk. */
+  /** The resources that the container reserves on its node: processors, memory, disk. */
   demand: [number, number, number];
   /**
-   * When its node goes on with it: the image is there, the wait before a restart is over, it has
-   * ended.
+   * The time of the container's next transition on its node: the image is pulled, the restart backoff
+   * ends, or the container exits.
    */
   due: Seconds | null;
-  /** Checks that failed in a row. */
+  /** The number of consecutive failed checks. */
   failed_checks: number;
-  /** Which. */
+  /** The ID of the container. */
   id: ContainerId;
-  /** What it runs. */
+  /** The container's image. */
   image: string;
-  /** Its name: that of its service, and its number there. */
+  /** The container's name, made of its service's name and its replica number. */
   name: string;
-  /** Where it was placed. */
+  /** The node on which the container was placed. */
   node: NodeId | null;
-  /** How often its node started it again. */
+  /** The number of times that the container's node has restarted it. */
   restarts: number;
-  /** Why it waits for a node: how many nodes were ruled out, for each reason. */
+  /** The reasons why the container is pending, each with the number of nodes that it ruled out. */
   ruled_out: [Verdict, number][];
-  /** Its service. */
+  /** The service to which the container belongs. */
   service: ServiceId;
-  /** Since when it is so far. */
+  /** The time at which the container entered its current status. */
   since: Seconds;
-  /** How far it is, as the ledger knows. */
+  /** The status recorded in the ledger. */
   status: ContainerStatus;
-  /** Why it is to end. */
+  /** The reason for stopping the container, if a stop has been requested. */
   stop: StopReason | null;
-  /** Which version of the service it is of; 0 for that of the scenario. */
+  /** The version of the service that the container runs; 0 is the scenario's initial version. */
   version: number;
 }
 
-/** What has become of a replicated control plane, in numbers; all 0 with the control plane `none`. */
+/** The counters of a replicated control plane; all 0 with the control plane `none`. */
 export interface ControlTally {
-  /** Safety violations. */
+  /** The number of safety violations. */
   broken: number;
-  /** The last entry that was applied anywhere. */
+  /** The index of the last log entry that any node has applied. */
   entries: number;
   /**
    * Microseconds in which no leader served, or only paused ones. A leader that is cut off counts until
    * it steps down.
    */
   leaderless_us: number;
-  /** Leaders elected: times a leader began to serve. */
+  /** The number of leaders elected, counted each time that a leader begins to serve. */
   offices: number;
   /** Orders of deposed leaders that workers refused. */
   refused: number;
-  /** Reads that were answered out of the past. */
+  /** The number of reads that returned stale data. */
   stale_reads: number;
   /** The latest term that a node that is up has seen. */
   term: number;
@@ -1571,59 +1623,79 @@ export interface ControlTally {
 
 /** A node of a replicated control plane. */
 export interface ControlView {
-  /** How fast its clock runs; 1 is right. */
+  /** The rate of the node's clock; 1 is accurate. */
   clock_rate: number;
-  /** How long it takes over each message and timer that it handles; 0 unless it is slow. */
+  /** The processing time for each message and timer; 0 unless the node is slow. */
   delay: Seconds;
-  /** The same in its protocol's own words, where those of `replica` are not. */
+  /**
+   * The replica's state in its protocol's own terminology, if that differs from the terminology of
+   * `replica`.
+   */
   details: Details | null;
-  /** The entries on its disk that are corrupted, ascending. */
+  /** The indices of the corrupted entries on the node's disk, in ascending order. */
   disk_corrupted: Index[];
-  /** Writes that it had called durable and that a crash took. */
+  /** The number of writes that were reported as durable and then lost in a crash. */
   disk_forgot: number;
-  /** True while its disk takes no writes. */
+  /** Whether the node's disk is full and accepts no writes. */
   disk_full: boolean;
-  /** How many writes its disk may call durable that are not; 0 while it tells the truth. */
+  /**
+   * The maximum number of writes that the disk may falsely report as durable; 0 for a correct disk.
+   */
   disk_lies: number;
-  /** Corrupted entries that it read without checksums, and believed. */
+  /**
+   * The number of corrupted entries that the node accepted because it read them without checksums.
+   */
   disk_misread: number;
-  /** How many of them there are now: its next crash takes them. */
+  /**
+   * The number of writes that are currently falsely reported as durable. The next crash loses them.
+   */
   disk_owes: number;
-  /** Entries that it cut off its log at a failed checksum, whether they were committed or not. */
+  /**
+   * The number of entries, committed or not, that the node truncated from its log after a failed
+   * checksum.
+   */
   disk_truncated: number;
-  /** The timer that makes it campaign. */
+  /** The election timer, which makes the node campaign. */
   election: TimerView | null;
-  /** How it is. */
+  /** The health of the node. */
   health: NodeHealth;
-  /** The timer that makes it, as a leader, be heard. */
+  /** The heartbeat timer of a leader. */
   heartbeat: TimerView | null;
-  /** Which. */
+  /** The ID of the node. */
   id: ReplicaId;
-  /** The lease that it holds or has given. */
+  /** The lease that the node holds or has granted. */
   lease: TimerView | null;
-  /** The last entries of its log, at most 64; the last is that of `replica.last_index`. */
+  /**
+   * The last entries of the node's log, at most 64, ending at `replica.last_index`.
+   */
   log: EntryView[];
-  /** Its name. */
+  /** The name of the node. */
   name: string;
-  /** Tasks that its copy of the ledger knows and that are not done. */
+  /** The number of unfinished tasks in the node's copy of the ledger. */
   open: number;
-  /** Where it is. */
+  /** The region of the node. */
   region: RegionId;
   /** The region's name; empty when the scenario has none. */
   region_name: string;
-  /** True while it is down and asks its peers for corrupted entries. */
+  /** Whether the node is down and asking its peers for intact copies of corrupted entries. */
   repairing: boolean;
-  /** Its replica of the protocol. While it is down, what will be there when it restarts. */
+  /**
+   * The state of the node's consensus replica. While the node is down, this is the state with which it
+   * will restart.
+   */
   replica: ReplicaView;
-  /** True while its dispatcher decides: it leads, and its ledger is complete. */
+  /**
+   * Whether the node's dispatcher is making decisions: the node is the leader, and its ledger is up to
+   * date.
+   */
   serving: boolean;
-  /** Client sessions that its copy of the ledger keeps open. */
+  /** The number of open client sessions in the node's copy of the ledger. */
   sessions: number;
-  /** True while it believes to lead and a later leader has been elected. */
+  /** Whether the node believes that it is the leader although a later leader has been elected. */
   stale: boolean;
-  /** Messages and timers that it has not got to yet. */
+  /** The number of messages and timers that wait to be processed. */
   unread: number;
-  /** Writes that its disk has not made durable yet. */
+  /** The number of writes that the node's disk has not made durable yet. */
   unsynced: number;
 }
 
@@ -1659,54 +1731,54 @@ export interface Data {
   spread_by?: string | null;
 }
 
-/** Figures of the shards. */
+/** The metrics of the shards. */
 export interface DataFigures {
-  /** Copies that were begun and broken off. */
+  /** Copies that were started and then aborted. */
   aborted: number;
   /** Reads that were refused because their shard is lost. */
   failed_reads: number;
-  /** The copies on the fullest node over the mean. */
+  /** The number of shard replicas on the fullest node divided by the mean per node. */
   imbalance: number;
   /** Shards whose last copy is gone. */
   lost: number;
   /** Reads that came to a node without their shard, and were routed again. */
   misdirected: number;
-  /** How much data was copied in full. */
+  /** The amount of data in completed shard copies. */
   moved: number;
-  /** That over all data, replicas included. */
+  /** The ratio of `moved` to all data, including replicas. */
   moved_share: number;
   /** Copies that are still to be made. */
   pending: number;
-  /** Shards with fewer copies than they are to have. */
+  /** Shards with fewer replicas than desired. */
   under_replicated: number;
 }
 
 /** The value of a named field of a replica or a reason. */
 export type Datum =
-  /** The same in every language. */
+  /** Text that needs no translation. */
   | string
   /** Replicas, to be shown by their names. */
   | ReplicaSet;
 
-/** Something that a service depends on. */
+/** A dependency of one service on another. */
 export interface DependencyView {
-  /** How far it has to be. */
+  /** The condition that `service` must meet. */
   condition: Condition;
-  /** Whether it is. */
+  /** Whether the condition is met. */
   met: boolean;
-  /** Which service. */
+  /** The service that is depended on. */
   service: ServiceId;
 }
 
-/** A replica in the words of its own protocol. */
+/** A replica's state in the terminology of its own protocol. */
 export interface Details {
   /** Entries that are decided and wait for an earlier one. */
   chosen: Index[];
   /** The fields that survive a crash. */
   durable: [string, Datum][];
-  /** Its role or phase. */
+  /** The name of the replica's role or phase. */
   part: string;
-  /** The others. */
+  /** The fields that are lost in a crash. */
   volatile: [string, Datum][];
 }
 
@@ -1802,44 +1874,49 @@ export type DetectSpec = Detect | DetectPolicy;
 export interface DetectorFigures {
   /** Crashed or paused workers that were declared dead. */
   detected: number;
-  /** Working ones that were. */
+  /** Healthy workers that were declared dead. */
   false_alarms: number;
   /** Messages per second for each node that takes part. */
   messages: number;
   /** The mean time from a failure until its worker was declared dead. */
   time_to_detect: number;
-  /** The same until any member suspected it. */
+  /** The mean time from a failure until any member suspected the worker. */
   time_to_suspect: number;
-  /** The highest suspicion of each of the first workers: it is declared dead at 1. */
+  /**
+   * The peak suspicion level over time for each of the first workers. A worker is declared dead at
+   * level 1.
+   */
   trend: Trend;
 }
 
-/** An event about corrupted data. `index` is a place in the log of the control node where it happens. */
+/**
+ * An event about corrupted data. `index` is a log index on the control node where the event occurs.
+ */
 export type DiskEvent =
-  /** The disk corrupted an entry. The node does not know. */
+  /** The disk silently corrupted a log entry. */
   | { event: "entry_corrupted"; index: number }
-  /** A node without checksums read a corrupted entry, and believes it. */
+  /** A node without checksums read a corrupted entry and treats it as valid. */
   | { event: "entry_misread"; index: number }
-  /** A node that starts found a corrupted entry; this is the first. */
+  /** A starting node detected corruption. `index` is the first corrupted entry. */
   | { event: "checksum_failed"; index: number; reaction: Checksums }
-  /** The node cut so many entries off its log, from this one on. */
+  /** The node removed `entries` entries from its log, starting at `index`. */
   | { entries: number; event: "log_truncated"; index: number }
   /** A peer's copy replaced the corrupted entry. */
   | { event: "entry_repaired"; from: ReplicaId; index: number }
-  /** A peer's snapshot replaced the log up to this entry. */
+  /** A peer's snapshot replaced the log up to `index`. */
   | { event: "snapshot_fetched"; from: ReplicaId; index: number }
   /** The leader does not have the corrupted entry, so it was never committed. */
   | { event: "entry_uncommitted"; index: number; leader: ReplicaId }
-  /** A worker's disk corrupted so many results. The worker does not know. */
+  /** A worker's disk silently corrupted `results` task results. */
   | { event: "results_corrupted"; node: NodeId; results: number }
-  /** A worker that starts found a corrupted result, and does not report it. */
+  /** A starting worker detected a corrupted result, and does not report it. */
   | { event: "result_discarded"; node: NodeId; task: TaskId }
-  /** The ledger recorded the task as done with a corrupted result. */
+  /** The control plane recorded the task as completed with a corrupted result. */
   | { event: "wrong_result_accepted"; node: NodeId; task: TaskId };
 
-/** What disks corrupted, and what came of it. */
+/** Counts of disk corruptions and their consequences. */
 export interface DiskFigures {
-  /** Safety violations. */
+  /** The number of safety violations. */
   broken: number;
   /** Entries and results that were corrupted. */
   corrupted: number;
@@ -1849,7 +1926,7 @@ export interface DiskFigures {
   down: number;
   /** Corrupted entries that a peer's copy or snapshot replaced. */
   repaired: number;
-  /** Entries that were cut off logs, from a corrupted one on. */
+  /** Entries that were truncated from logs, starting at a corrupted entry. */
   truncated: number;
   /** Tasks that were recorded as done with a corrupted result. */
   wrong_results: number;
@@ -1866,13 +1943,13 @@ export interface Disks {
   results?: boolean;
 }
 
-/** Why a container was taken away from its node. */
+/** The reason why a container was unassigned from its node. */
 export type Displaced =
   /** The node is believed to be down. */
   | "node_lost"
   /** The node was taken out of service. */
   | "node_removed"
-  /** The node came back empty. */
+  /** The node restarted and lost its containers. */
   | "node_restarted";
 
 /**
@@ -1932,67 +2009,72 @@ export type Distribution =
   }
   | Duration;
 
-/** Why a message was lost. */
+/** The reason why a message was dropped. */
 export type DropReason =
-  /** The network lost it. */
+  /** The network lost the message. */
   | "lost"
   /** The receiver is down. */
   | "receiver_down"
-  /** The way is cut. */
+  /** The link is cut. */
   | "cut"
-  /** An input removed it. */
+  /** An input removed the message. */
   | "taken"
-  /** Too much is on this way already, or waits at the receiver to be read. */
+  /** The link or the receiver's inbox is full. */
   | "full"
-  /** It arrived already: a connection drops what comes twice. */
+  /** The message had already arrived, and the connection discarded the duplicate. */
   | "duplicate";
 
-/** What a taint does to pods that do not tolerate it. */
+/** The effect of a taint on pods that do not tolerate it. */
 export type Effect =
   /** Containers that do not tolerate the taint are not placed on the node. */
   | "NoSchedule"
-  /** They are placed on the node only when no other is better. */
+  /**
+   * Containers that do not tolerate the taint are placed on the node only when no other is better.
+   */
   | "PreferNoSchedule"
-  /** They are not placed on the node, and those on it are evicted when the taint is added. */
+  /**
+   * Containers that do not tolerate the taint are not placed on the node, and those on it are evicted
+   * when the taint is added.
+   */
   | "NoExecute";
 
-/** The size, the bill and the data of a cluster. A part that the run does not use is absent. */
+/** The scaling, cost and sharded data of a cluster. A part that the run does not use is absent. */
 export interface ElasticView {
   /** The horizontal autoscalers, in the order of the scenario. */
   autoscalers: AutoscalerView[];
-  /** What the nodes cost. */
+  /** The cost of the nodes. */
   bill: Bill;
-  /** What became of the data. */
+  /** The metrics of the sharded data. */
   data: DataFigures | null;
-  /** What the node autoscaler did. */
+  /** The metrics of the node autoscaler. */
   pools: PoolFigures | null;
   /**
-   * At the start of each bucket: containers wanted and ready, nodes in service, the bill, data moved,
-   * copies to make.
+   * Time series sampled at the start of each bucket: desired containers, ready containers, nodes in
+   * service, the bill, data moved, and pending shard copies.
    */
   trend: Trend;
 }
 
-/** What an entry of a log says. */
+/** The kind of a log entry. */
 export type EntryKind = "noop" | "membership" | "submit" | "reject" | "assign" | "finish" | "return" | "requeue" | "join" | "node_down" | "node_up" | "remove_node" | "register" | "set_policy" | "create_container" | "place_container" | "report_container" | "displace_container" | "stop_container" | "scale_service" | "update_service" | "settle_service" | "drain_node" | "uncordon_node" | "node_drained" | "services_down" | "services_up" | "fail_job" | "write" | "move_shard";
 
 /** An entry of a log. */
 export interface EntryView {
-  /** The container it is about. */
+  /** The container that the entry is about. */
   container: ContainerId | null;
-  /** Its place. */
+  /** The index of the entry in the log. */
   index: Index;
-  /** The letter that a script wrote. */
+  /** The one-character name of a scripted write. */
   letter: string | null;
-  /** The worker it is about. */
+  /** The worker that the entry is about. */
   node: NodeId | null;
-  /** The service it is about. */
+  /** The service that the entry is about. */
   service: ServiceId | null;
-  /** The task it is about. */
+  /** The task that the entry is about. */
   task: TaskId | null;
-  /** Its term. */
+  /** The term of the entry. */
   term: Term;
-  /** What it says. */
+  /** The kind of entry. */
   what: EntryKind;
 }
 
@@ -2018,26 +2100,29 @@ export interface Errors {
   rate?: number;
 }
 
-/** What happened. Task, node and attempt say to whom; `why` says for what reason. */
+/**
+ * The type and details of an event. The fields `task`, `node` and `attempt` identify its subject, and
+ * `why` holds the reason for a decision.
+ */
 export type EventKind =
   /** A client has a new task and sends it to the gateway. */
   | { class: ClassId; event: "task_arrived"; priority: number; task: TaskId; work: Seconds }
   /** The ledger recorded the task: from here on it cannot be lost. */
   | { event: "task_submitted"; task: TaskId }
   /**
-   * The dispatcher gave the task to a node, and the ledger recorded it. `attempt` is the fencing
+   * The dispatcher assigned the task to a node, and the ledger recorded it. `attempt` is the fencing
    * token.
    */
   | { attempt: number; event: "task_assigned"; node: NodeId; task: TaskId; why: Why }
-  /** The task is recorded and waits for so many others that are not done. */
+  /** The task is recorded, and waits for its `unfinished` dependencies. */
   | { event: "task_held_back"; task: TaskId; unfinished: number }
-  /** The last task that this one waited for is done: it may run. */
+  /** The task's last dependency is completed, so it may run. */
   | { event: "task_released"; task: TaskId }
   /** The task entered a queue: the central one at the control plane, or a worker's own. */
   | { event: "task_queued"; length: number; task: TaskId }
   /** A worker began or resumed the task. */
   | { attempt: number; event: "task_started"; node: NodeId; remaining: Seconds; task: TaskId; why: Why }
-  /** A worker stopped the task before its end: its slice was over, or another took its place. */
+  /** A worker preempted the task, because its time slice expired or another task displaced it. */
   | {
     attempt: number;
     by: TaskId | null;
@@ -2047,9 +2132,9 @@ export type EventKind =
     task: TaskId;
     why: Why;
   }
-  /** A worker did the last of the task's work. */
+  /** A worker finished the task's work. */
   | { attempt: number; event: "task_finished"; node: NodeId; task: TaskId }
-  /** The ledger recorded the task as done, once and for all. */
+  /** The ledger recorded the task as completed, which is final. */
   | {
     attempt: number;
     event: "task_completed";
@@ -2062,55 +2147,57 @@ export type EventKind =
   | { attempt: number; event: "task_requeued"; reason: RequeueReason; task: TaskId }
   /** A queue was full, or nothing can ever run the task. */
   | { event: "task_rejected"; reason: RejectReason; task: TaskId }
-  /**
-   * The ledger or a worker refused something that carried an attempt number that is no longer the
-   * current one.
-   */
+  /** The ledger or a worker refused a message with an outdated attempt number. */
   | { attempt: number; current: number; event: "fenced"; node: NodeId; task: TaskId; what: MessageKind }
-  /** A message left for `to` and is due there later. Messages without latency are not told. */
+  /**
+   * A message was sent to `to`, and is due to arrive at `due`. Messages without latency are not
+   * traced.
+   */
   | { due: Seconds; event: "message_sent"; task: TaskId | null; to: Site; what: MessageKind }
   /** The message sent as event `message` arrived. */
   | { event: "message_delivered"; message: Seq; what: MessageKind }
   /** The message sent as event `message` was lost. */
   | { event: "message_dropped"; message: Seq; reason: DropReason; what: MessageKind }
-  /** A worker stopped at once and lost what it was doing. */
+  /** A worker crashed and lost its work in progress. */
   | { event: "node_crashed"; lost: number; node: NodeId }
-  /** A worker came back, empty. */
+  /** A worker restarted without its previous work. */
   | { event: "node_restarted"; node: NodeId }
-  /** A worker froze, keeping what it has. */
+  /** A worker was paused, and keeps its state. */
   | { event: "node_paused"; node: NodeId }
-  /** A frozen worker went on. */
+  /** A paused worker resumed. */
   | { event: "node_resumed"; node: NodeId }
-  /** A worker's speed changed; thousandths. */
+  /** A worker's speed changed to `speed`, in thousandths. */
   | { event: "node_slowed"; node: NodeId; speed: number }
   /** A worker joined. */
   | { event: "node_added"; node: NodeId }
   /** A worker was taken out of service. */
   | { event: "node_removed"; node: NodeId }
   /**
-   * The detector believes the node is down: nothing was heard of it for `silence`, and the limit is
-   * `timeout`.
+   * The failure detector declared the node down, after hearing nothing from it for `silence`. The
+   * limit is `timeout`.
    */
   | { event: "node_down"; node: NodeId; silence: Seconds; timeout: Seconds }
-  /** The detector heard of the node again. */
+  /** The failure detector heard from the node again. */
   | { event: "node_up"; node: NodeId }
-  /** A policy was changed while the system runs. `index` is its place in the family's table. */
+  /**
+   * A policy was changed during the run. `index` is the new policy's index in its family's table.
+   */
   | { event: "policy_changed"; family: PolicyFamily; index: number }
   /**
-   * The protocol of the control plane decided something, here with its reason. Programs match on these
-   * reasons, so those of other protocols than Raft have a variant of their own, `Protocol`.
+   * Raft made a decision, and `note` holds its reason. Programs match on these reasons, so other
+   * protocols have a separate variant, `Protocol`.
    */
   | { event: "consensus"; note: ConsensusWhy }
   /**
-   * A leader has applied everything that earlier leaders may have recorded, and begins to decide. So
-   * many tasks are not done.
+   * A new leader has applied everything that earlier leaders may have recorded, and starts scheduling.
+   * `open` is the number of unfinished tasks.
    */
   | { event: "took_office"; open: number; term: number }
-  /** A control node no longer decides. */
+  /** A control node stopped acting as the leader. */
   | { event: "left_office"; term: number }
   /**
-   * A worker refused what a deposed leader of `term` wants: it has heard of the leader of the
-   * `current` one.
+   * A worker refused a command from the deposed leader of `term`, because it has heard from the leader
+   * of term `current`.
    */
   | {
     attempt: number;
@@ -2121,34 +2208,34 @@ export type EventKind =
     term: number;
     what: MessageKind;
   }
-  /** A control node stopped at once. So many writes were not yet durable and are lost. */
+  /** A control node crashed. `lost` is the number of writes that were not yet durable. */
   | { event: "replica_crashed"; lost: number }
-  /** A control node came back with what was durable. */
+  /** A control node restarted from its durable state. */
   | { event: "replica_restarted" }
-  /** A control node froze. */
+  /** A control node was paused. */
   | { event: "replica_paused" }
-  /** A frozen control node went on. */
+  /** A paused control node resumed. */
   | { event: "replica_resumed" }
-  /** A control node's clock runs at another rate; thousandths. */
+  /** A control node's clock rate changed to `rate`, in thousandths. */
   | { event: "clock_changed"; rate: number }
-  /** A control node's disk became full, or has room again. */
+  /** A control node's disk became full, or has free space again. */
   | { event: "disk_changed"; full: boolean }
-  /** A control node's disk takes another time to make a write durable. */
+  /** A control node's disk now takes `sync` to make a write durable. */
   | { event: "disk_slowed"; sync: Seconds }
-  /** A control node was made; it is no member yet. */
+  /** A control node was created. It is not yet a member of the cluster. */
   | { event: "replica_added" }
-  /** The way from here to there loses, doubles or delays messages now. */
+  /** The link from the event's site to `to` now loses, duplicates or delays messages. */
   | { event: "link_impaired"; to: Site }
   /**
-   * A control node answered a read from its copy, which has everything up to entry `index`. When the
-   * read was asked, everything up to `recorded` was: a smaller index is an answer out of the past.
+   * A control node answered a read from its state as of log entry `index`. Entries up to `recorded`
+   * had been recorded when the read was requested, so a smaller `index` means a stale read.
    */
   | { event: "read_answered"; index: number; recorded: number }
-  /** A control node did not answer a read: it does not lead, or cannot be sure that it does. */
+  /** A control node refused a read, because it is not the leader or cannot confirm that it is. */
   | { event: "read_refused"; leader: ReplicaId | null }
-  /** The network was cut: so many ways from one site to another carry nothing now. */
+  /** The network was cut. `ways` is the number of directed links that now deliver nothing. */
   | { event: "network_cut"; ways: number }
-  /** The network is whole again. */
+  /** The network was healed. */
   | { event: "network_healed" }
   /** The ledger has a new container, which waits for a node. */
   | {
@@ -2158,17 +2245,24 @@ export type EventKind =
     service: ServiceId;
     version: number;
   }
-  /** A node was chosen for the container, and the ledger recorded it. `attempt` is the fencing token. */
+  /**
+   * A node was chosen for the container, and the ledger recorded it. `attempt` is the fencing token.
+   */
   | { attempt: number; container: ContainerId; event: "container_placed"; node: NodeId; why: Why }
-  /** No node can be chosen for the container; what was compared says why. */
+  /** No node is feasible for the container. The event's candidates give the reasons. */
   | { container: ContainerId; event: "container_unplaced"; why: Why }
   /** A node began to fetch the container's image, or waits for it, until `due`. */
   | { container: ContainerId; due: Seconds; event: "container_pulling"; node: NodeId }
-  /** A node started the container, for so many times before. */
+  /** A node started the container. `restarts` is the number of earlier starts. */
   | { container: ContainerId; event: "container_started"; node: NodeId; restarts: number }
-  /** The container serves: a health check found so or, without one, its start-up time is over. */
+  /**
+   * The container is healthy: a health check passed or, if it has none, its start-up time has elapsed.
+   */
   | { container: ContainerId; event: "container_healthy"; node: NodeId }
-  /** A health check failed, so many in a row; 0 while failures do not count yet. */
+  /**
+   * A health check failed. `failures` is the number of consecutive failures, or 0 while failures do
+   * not count yet.
+   */
   | {
     container: ContainerId;
     event: "health_check_failed";
@@ -2181,8 +2275,8 @@ export type EventKind =
   /** The container ended. */
   | { container: ContainerId; event: "container_exited"; exit: Exit; node: NodeId }
   /**
-   * The container failed for the so-manieth time in a row, and its node waits before it starts it
-   * again.
+   * The container has failed `failures` times in a row, and its node waits for `delay` before
+   * restarting it.
    */
   | {
     container: ContainerId;
@@ -2191,13 +2285,13 @@ export type EventKind =
     failures: number;
     node: NodeId;
   }
-  /** The container failed and is not started again, after so many restarts. */
+  /** The container failed after `restarts` restarts, and will not be restarted again. */
   | { container: ContainerId; event: "container_given_up"; node: NodeId; restarts: number }
-  /** The ledger recorded that the container is to end. */
+  /** The ledger recorded that the container must stop. */
   | { container: ContainerId; event: "container_stopping"; reason: StopReason }
-  /** The container is gone from the ledger. */
+  /** The container was removed from the ledger. */
   | { container: ContainerId; event: "container_removed" }
-  /** The container was taken away from its node. */
+  /** The container was unassigned from its node. */
   | {
     attempt: number;
     container: ContainerId;
@@ -2206,8 +2300,8 @@ export type EventKind =
     reason: Displaced;
   }
   /**
-   * A worker refused what a deposed leader of `term` wants: it has heard of the leader of the
-   * `current` one.
+   * A worker refused a container command from the deposed leader of `term`, because it has heard from
+   * the leader of term `current`.
    */
   | {
     attempt: number;
@@ -2217,26 +2311,29 @@ export type EventKind =
     node: NodeId;
     term: number;
   }
-  /** A service is to have so many containers. */
+  /** A service's desired number of containers changed to `replicas`. */
   | { event: "service_scaled"; replicas: number; service: ServiceId }
-  /** The containers of a service are to be of another version. */
+  /** A service's desired version changed to `version`. */
   | { event: "service_updated"; service: ServiceId; version: number }
-  /** All containers of a service are of this version and ready; of a job, they have completed. */
+  /** All containers of a service are at `version` and ready or, for a job, completed. */
   | { event: "service_settled"; service: ServiceId; version: number }
-  /** A node is to be emptied of containers, and gets nothing. */
+  /** A node started draining: its containers will be evicted, and it receives no new work. */
   | { event: "node_draining"; node: NodeId }
   /**
-   * A container may not be moved off a node that is drained: so many of its service are ready, and
-   * `must_stay` of them have to stay.
+   * A container cannot be evicted from a draining node: its service has `ready` ready containers, and
+   * `must_stay` of them must remain.
    */
   | { container: ContainerId; event: "drain_blocked"; must_stay: number; node: NodeId; ready: number }
-  /** A node that is drained has no container any more. */
+  /** A draining node has no containers left. */
   | { event: "node_drained"; node: NodeId }
-  /** A node that was drained gets work again. */
+  /** A drained node accepts work again. */
   | { event: "node_uncordoned"; node: NodeId }
-  /** Every container is to end, those that others depend on last; or services start again. */
+  /**
+   * All services are started again if `up` is true. Otherwise all containers are stopped, with
+   * dependencies last.
+   */
   | { event: "services_switched"; up: boolean }
-  /** Something that must always hold does not. */
+  /** An invariant was violated. */
   | { event: "broken"; violation: Violation }
   /** The task left its processor for an I/O that is done at `until`. */
   | {
@@ -2249,47 +2346,49 @@ export type EventKind =
   }
   /** The task's I/O is done: it waits for a processor again. */
   | { event: "task_unblocked"; task: TaskId }
-  /** The discipline of this queue put every task on its highest level. */
+  /** The queue's policy moved every task to its highest priority level. */
   | { event: "queue_boosted" }
   /**
-   * A control node's disk calls writes durable that are not, so many at most; 0 when it tells the
-   * truth again.
+   * A control node's disk now reports up to `writes` writes as durable although they are not. 0 ends
+   * the fault.
    */
   | { event: "disk_lies"; writes: number }
-  /** A crash took so many writes that the disk had called durable. */
+  /** A crash lost `writes` writes that the disk had reported as durable. */
   | { event: "disk_forgot"; writes: number }
-  /** A control node takes so long over every message and timer; 0 when it is as fast as it was. */
+  /**
+   * A control node now takes `delay` to process each message and timer. 0 restores its normal speed.
+   */
   | { delay: Seconds; event: "replica_slowed" }
   /** The ledger opened a session for a client. */
   | { event: "session_opened"; session: number }
   /**
-   * A client asked again for what the ledger recorded as entry `index`: it is answered as the first
-   * time.
+   * A client repeated a submission that the ledger recorded as entry `index`, and gets the original
+   * response.
    */
   | { event: "submit_repeated"; index: number; serial: number; session: number; task: TaskId }
-  /** The container fails its checks and goes on: it is not ready. */
+  /** The container fails its checks and is marked as not ready, but keeps running. */
   | { container: ContainerId; event: "container_unready"; node: NodeId }
-  /** So many containers of the job failed that it has: the rest of it is stopped. */
+  /** A job failed after `failures` container failures, and its remaining containers are stopped. */
   | { event: "service_failed"; failures: number; service: ServiceId }
-  /** The protocol of the control plane, another one than Raft, decided something, here with its reason. */
+  /** A consensus protocol other than Raft made a decision, and `note` holds its reason. */
   | { event: "consensus"; note: ProtocolWhy }
-  /** An event about resilience. Files name it as they do the others. */
+  /** An event about resilience. It is serialised under the inner event's name. */
   | Incident
-  /** An event about corrupted data, named likewise. */
+  /** An event about corrupted data. It is serialised under the inner event's name. */
   | DiskEvent;
 
 /** Eviction delay: a duration, or `never`. */
 export type EvictionDelay = Duration | "never";
 
-/** How a container ended. */
+/** The reason why a container exited. */
 export type Exit =
-  /** Its work was done. */
+  /** The container finished its work. */
   | "completed"
-  /** It failed. */
+  /** The container failed. */
   | "error"
-  /** It failed its health check and was stopped by its node. */
+  /** The container failed its health check and was stopped by its node. */
   | "unhealthy"
-  /** It was told to. */
+  /** The container was ordered to stop. */
   | "told";
 
 /** Expander: the rule that picks a node pool for a scale-up. */
@@ -2320,13 +2419,13 @@ export interface Expression {
   values?: string[];
 }
 
-/** The way from a fault of the leader to the next answer. */
+/** The timeline from a fault of the leader to the next answered write. */
 export interface Failover {
-  /** When a write that was sent after the fault was first answered. */
+  /** The time of the first answer to a write that was sent after the fault. */
   answered: Seconds | null;
-  /** When the leader crashed, froze or was cut off. */
+  /** The time at which the leader crashed, froze or was cut off. */
   fault: Seconds;
-  /** When another node first was a pre-candidate, a candidate, and the leader. */
+  /** The times at which another node first became a pre-candidate, a candidate, and the leader. */
   phases: [Seconds | null, Seconds | null, Seconds | null];
 }
 
@@ -2349,11 +2448,11 @@ export type Failure =
 
 /** The requests that failed for one reason. */
 export interface FailureCount {
-  /** The event that told of the last one. */
+  /** The event that reported the most recent of these failures. */
   last: Seq | null;
   /** The reason. */
   reason: RequestFailure;
-  /** How many. */
+  /** The number of requests that failed for this reason. */
   requests: number;
 }
 
@@ -2367,13 +2466,13 @@ export interface Families {
   control: PolicyEntry[];
   /** Failure detectors. */
   detect: PolicyEntry[];
-  /** Guards of clients: budgets, breakers, limits. */
+  /** Client-side guards: retry budgets, circuit breakers and limits. */
   guard: PolicyEntry[];
   /** Healing rules. */
   heal: PolicyEntry[];
   /** Placement rules. */
   place: PolicyEntry[];
-  /** Predictors of work. */
+  /** Predictors of a task's length. */
   predict: PolicyEntry[];
   /** Queue disciplines. */
   queue: PolicyEntry[];
@@ -2394,7 +2493,9 @@ export interface FaultRates {
   crash?: number;
   /** One-way link cuts between 2 control nodes, per second. Default 0. */
   cut?: number;
-  /** Clock drifts per second: a control node's clock runs at 0.8 to 1.25 times its rate. Default 0. */
+  /**
+   * Clock drifts per second: a control node's clock runs at 0.8 to 1.25 times its rate. Default 0.
+   */
   drift?: number;
   /** Full disks per second: a control node's disk temporarily accepts no writes. Default 0. */
   fill_disk?: number;
@@ -2420,7 +2521,9 @@ export interface FaultRates {
   slow?: number;
   /** Slow disks per second: a control node's disk takes up to 100 ms per write. Default 0. */
   slow_disk?: number;
-  /** Forced snapshots per second: a control node takes a snapshot and compacts its log. Default 0. */
+  /**
+   * Forced snapshots per second: a control node takes a snapshot and compacts its log. Default 0.
+   */
   snapshot?: number;
   /** Forced election timeouts per second: a control node starts an election. Default 0. */
   timeout?: number;
@@ -2440,7 +2543,7 @@ export interface Faults {
   until: Time;
 }
 
-/** What can keep a pod away from a node, in the order in which it is asked. */
+/** A filter plugin, which can reject a node for a pod. The variants are in evaluation order. */
 export type Filter =
   /** The node takes no new pods. */
   | "NodeUnschedulable"
@@ -2448,105 +2551,112 @@ export type Filter =
   | "NodeName"
   /** A taint is not tolerated. */
   | "TaintToleration"
-  /** Labels are not those that the pod wants. */
+  /** The node's labels do not match the pod's node selector or required node affinity. */
   | "NodeAffinity"
-  /** There is not enough room. */
+  /** The node has too few free resources. */
   | "NodeResourcesFit"
   /** Pods would be spread too unevenly. */
   | "PodTopologySpread"
-  /** Other pods are near, or are not. */
+  /** A required inter-pod affinity or anti-affinity would be violated. */
   | "InterPodAffinity";
 
-/** How the log flows to a peer. */
+/** The mode of log replication to a peer. */
 export type Flow =
-  /** One message at a time, until it is known where the logs part. */
+  /** One message at a time, until the leader has found where the logs diverge. */
   | "probe"
   /** Entries follow one another without waiting for answers. */
   | "replicate"
-  /** What the peer needs is no longer in the log: it gets the snapshot. */
+  /** The peer is being sent the snapshot, because it needs compacted entries. */
   | {
     snapshot: {
-      /** Bytes in all. */
+      /** The snapshot's total size in bytes. */
       bytes: number;
       /** Bytes that arrived. */
       received: number;
     };
   };
 
-/** Why a replica follows. */
+/** The reason why a replica became a follower. */
 export type FollowReason =
-  /** It has just started. */
+  /** The replica has just started. */
   | "started"
   /** Another replica is in a later term. */
   | "higher_term"
   /** Another replica was elected in this term. */
   | "leader_found"
-  /** A quorum would not vote for it (pre-vote). */
+  /** The replica lost a pre-vote. */
   | "pre_vote_lost"
-  /** It led, and heard from no quorum. */
+  /** The replica was the leader and heard from no quorum. */
   | "quorum_silent"
-  /** It led, and the configuration that is committed now leaves it out. */
+  /** The replica was the leader, and is no voter in the newly committed configuration. */
   | "removed";
 
-/** What became of one node. */
+/** The outcome of a placement decision for one node. */
 export interface FunnelNode {
-  /** Which. */
+  /** The ID of the node. */
   node: NodeId;
-  /** Every reason why it was ruled out, or what each plugin gave it. */
+  /** Every reason why the node was ruled out, or its score from each plugin. */
   outcome: FunnelOutcome;
 }
 
-/** What became of a node. */
+/** The outcome of a scheduling decision for one node. */
 export type FunnelOutcome =
-  /** It was ruled out: every reason, in the order of the filters; the first filter decides the status. */
+  /**
+   * The node was rejected for these reasons, in filter order. The first filter determines the status.
+   */
   | { Rejected: Rejection[] }
-  /** It was scored. */
+  /** The node passed the filters and was scored. */
   | {
     Scored: {
-      /** By each plugin that had anything to say. */
+      /** The score from each plugin that was not skipped. */
       plugins: PluginScore[];
-      /** Their sum. */
+      /** The sum of the weighted scores. */
       total: number;
     };
   }
-  /** Enough others were found before it was looked at. */
+  /** The node was not examined, because enough feasible nodes had already been found. */
   | "NotLookedAt";
 
-/** What one filter did. */
+/** The result of one filter. */
 export interface FunnelStage {
-  /** Which. */
+  /** The filter that ran. */
   filter: Filter;
-  /** How many were left after it. */
+  /** The number of nodes that remained after this filter. */
   left: number;
-  /** How many nodes it was the first to rule out. */
+  /** The number of nodes that this filter was the first to rule out. */
   out: number;
 }
 
-/** Why a container or a task was placed where it was, or could not be. */
+/** The explanation of why a container or a task was placed on its node, or could not be placed. */
 export interface FunnelView {
   /** The node that was chosen. */
   chosen: NodeId | null;
-  /** How many nodes there were. */
+  /** The number of nodes considered. */
   looked_at: number;
-  /** What became of each node. Amounts are in thousandths of the scenario's units. */
+  /** The outcome for each node. Amounts are in thousandths of the scenario's units. */
   nodes: FunnelNode[];
-  /** In a line what keeps it waiting, as the kube-scheduler puts it; `null` when it was placed. */
+  /**
+   * A one-line reason for staying pending, in the kube-scheduler's wording; `null` if the placement
+   * succeeded.
+   */
   pending: string | null;
-  /** The plugins that scored what was left, with their weights. */
+  /** The plugins that scored the remaining nodes, with their weights. */
   plugins: [Plugin, number][];
-  /** Its total. */
+  /** The total score of the chosen node. */
   score: number;
-  /** The event that told of the decision. */
+  /** The event that reported the decision. */
   seq: Seq;
-  /** What each filter left of them, in the order in which they are asked. */
+  /** The result of each filter, in the order in which the filters run. */
   stages: FunnelStage[];
-  /** What decided among them. */
+  /** The rule that broke the tie among the best nodes. */
   tie: Tie;
-  /** How many nodes had that total. */
+  /** The number of nodes with the winning score. */
   ties: number;
 }
 
-/** Gang admission policy: how gangs get capacity, and whether jobs may overtake one that does not fit. */
+/**
+ * Gang admission policy: how gangs get capacity, and whether jobs may overtake one that does not fit.
+ */
 export type GangAdmission =
   /**
    * All or nothing, with backfilling: later jobs overtake the first blocked job only if they do not
@@ -2838,11 +2948,11 @@ export type HealPolicy =
     } | null;
   };
 
-/** How often each remedy was applied. */
+/** The number of times that each self-healing remedy was applied. */
 export interface HealingFigures {
   drains: number;
   ejections: number;
-  /** Tasks that were called back to be moved. */
+  /** Tasks that were recalled in order to move them. */
   migrations: number;
   promotions: number;
   quarantines: number;
@@ -2885,27 +2995,30 @@ export interface Health {
   unhealthy?: Unhealthy;
 }
 
-/** What a teacher asks for. */
+/** The teacher's options for generating homework sheets. */
 export interface HomeworkOptions {
   /** The time that a context switch takes. */
   contextSwitch?: number;
   /** The language of pages and errors. */
   lang?: Lang;
-  /** The larger priority number goes first. */
+  /** Whether a larger priority number means a higher priority. */
   largerFirst?: boolean;
   /** The levels of mlfq, the highest first: each a quantum, fcfs or sjf. */
   levels?: string;
-  /** SJF and SRTF compare the next CPU burst instead of the whole job. */
+  /** Whether SJF and SRTF compare the next CPU burst instead of the whole job. */
   nextBurst?: boolean;
-  /** Of fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive, edf and mlfq. */
+  /**
+   * The policies to ask about, chosen from fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive,
+   * edf and mlfq.
+   */
   policies?: string[];
-  /** In round robin, a preempted job queues before a job that arrives at that moment. */
+  /** Whether, in round robin, a preempted job queues before a job that arrives at the same time. */
   preemptedFirst?: boolean;
-  /** Under preemptive priority and mlfq, a preempted job goes to the back of its queue. */
+  /** Whether a preempted job goes to the back of its queue, under preemptive priority and mlfq. */
   preemptedToBack?: boolean;
   /** The quantum of round robin. */
   quantum?: number;
-  /** Another seed gives other sheets. */
+  /** The random seed. A different seed gives different sheets. */
   seed?: number;
   /** The number of sheets when there are no names. */
   sheets?: number;
@@ -2922,11 +3035,11 @@ export interface HomeworkOptions {
 
 /** The pages of homework. */
 export interface HomeworkPages {
-  /** The answers and their working, in the same order. */
+  /** The worked answers, in the same order as `sheets`. */
   answers: Markup[];
-  /** The guesses and omissions in reading the table, in English. */
+  /** Notes in English on what was guessed or omitted while parsing the job table. */
   notes: string[];
-  /** One for each student. */
+  /** One problem sheet per student. */
   sheets: Markup[];
 }
 
@@ -2938,7 +3051,9 @@ export interface HomeworkPages {
 export interface Horizontal {
   /** Class of the tasks that the service serves; needs early binding. */
   class: string;
-  /** Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of replicas. */
+  /**
+   * Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of replicas.
+   */
   down?: Pace;
   /** Interval between scaling decisions. Default 15 s. */
   every?: Duration;
@@ -2978,27 +3093,27 @@ export interface Horizontal {
   warm_up?: Duration;
 }
 
-/** How an event follows from the one that stands next in its chain. */
+/** The relation between an event and the earlier event that is next in its causal chain. */
 export type How =
-  /** It came of it. */
+  /** The earlier event is the direct cause. */
   | "cause"
-  /** It is the next thing that happened to the same task or container. */
+  /** The earlier event is the previous event of the same task or container. */
   | "before"
-  /** Room was made by it. */
+  /** The earlier event freed the processor. */
   | "room"
-  /** It goes on ever since. */
+  /** The event has recurred periodically since the earlier event. */
   | "since"
-  /** It is tried again. */
+  /** The event is a retry. */
   | "again"
-  /** A timer ran out that was set then. */
+  /** A timer that was set at the earlier event expired. */
   | "timer"
-  /** A timer ran out, as nothing was heard any more. */
+  /** A timer expired because messages stopped arriving. */
   | "silence"
-  /** That was heard last. */
+  /** The earlier event is the last message received from a node that went silent. */
   | "last_heard"
-  /** A timer ran out, as no candidate had won. */
+  /** An election timer expired because no candidate had won. */
   | "undecided"
-  /** It stood in the way. */
+  /** The earlier event prevented the delivery of a message. */
   | "obstacle";
 
 /** Container image: a name, or a map with `name` and `size`. */
@@ -3029,19 +3144,22 @@ export interface Impair {
   to: string;
 }
 
-/** An event about resilience. `guard`, `admit` and `heal` are places in the tables of those families. */
+/**
+ * An event about resilience. `guard`, `admit` and `heal` are indices into the tables of client-side
+ * guard, admission and self-healing policies.
+ */
 export type Incident =
   /** A client has a new request. Each attempt at it is a task. */
   | { client: number; event: "request_started"; request: RequestId }
-  /** A guard lets the request wait at its client. */
+  /** A guard policy holds the request back at its client. */
   | { event: "request_held"; guard: number; request: RequestId }
   /** The client tries again, or sends a hedged copy. */
   | { attempt: number; event: "request_retried"; hedged: boolean; request: RequestId }
   /** An attempt failed. It has no task if it never left the client. */
   | { event: "attempt_failed"; reason: RequestFailure; request: RequestId; task: TaskId | null }
-  /** The client has its answer. */
+  /** The client received the response. */
   | { attempts: number; event: "request_answered"; latency: Seconds; request: RequestId; task: TaskId }
-  /** The client gives up, after so many attempts. */
+  /** The client gives up after `attempts` attempts. */
   | {
     attempts: number;
     event: "request_failed";
@@ -3049,40 +3167,42 @@ export type Incident =
     reason: RequestFailure;
     request: RequestId;
   }
-  /** So much work went into an answer that no client waited for, or into an error. */
+  /** The amount `work` was spent on a response that no client was waiting for, or on an error. */
   | { event: "work_wasted"; task: TaskId; work: Seconds }
-  /** The server will not run the task, or not to its end. So many tasks wait. */
+  /**
+   * The server drops the task before starting or finishing it. `queue` is the number of waiting tasks.
+   */
   | { admit: number | null; event: "task_dropped"; queue: number; reason: RequestFailure; task: TaskId }
   /** A client's circuit breaker changes its state. */
   | { client: number; event: "circuit_changed"; state: Circuit }
-  /** A member's probes of a worker went unanswered. */
+  /** A worker did not answer the probes of a peer in the membership protocol. */
   | { event: "node_suspected"; node: NodeId }
-  /** A member refutes that it is down. */
+  /** A node refutes the suspicion that it is down. */
   | { event: "suspicion_refuted"; incarnation: number }
-  /** A worker is going to crash. */
+  /** A worker is predicted to crash. */
   | { after: Seconds; event: "failure_predicted"; node: NodeId }
-  /** A healing rule acts. */
+  /** A self-healing policy applies `remedy`. */
   | { event: "healed"; heal: number; remedy: Remedy }
-  /** The alarm at this place of the scenario fires; its metric in thousandths. */
+  /** The scenario's alarm with index `alarm` fires. `value` is its metric in thousandths. */
   | { alarm: number; event: "alarm_fired"; value: number }
-  /** Its rule has ceased to hold. */
+  /** The alarm's condition no longer holds. */
   | { alarm: number; event: "alarm_resolved" }
-  /** One cause takes so many units down. */
+  /** A common cause takes down `units` redundant units. */
   | { event: "common_failure"; units: number }
-  /** A spare serves; it lacks the writes of so long. */
+  /** A spare takes over. `lost` is the period whose writes it lacks. */
   | { event: "took_over"; lost: Seconds; node: NodeId }
-  /** Fewer units serve than are needed. */
+  /** Fewer redundant units are serving than are needed. */
   | { event: "outage_began"; needed: number; serving: number }
-  /** Enough units serve again. */
+  /** Enough redundant units are serving again. */
   | { event: "outage_ended"; length: Seconds }
-  /** An input changed this part of the scenario. */
+  /** An input changed `part` of the scenario. */
   | { event: "reconfigured"; part: ReconfiguredPart }
-  /** An event about autoscalers or data. Files name it as they do the others. */
+  /** An event about autoscalers or data. It is serialised under the inner event's name. */
   | Adjustment
-  /** An event about a batch job, named likewise. */
+  /** An event about a batch job. It is serialised under the inner event's name. */
   | JobEvent;
 
-/** A place in the log, counted from 1; 0 is before the first entry. */
+/** A log index, counted from 1; 0 is before the first entry. */
 export type Index = number;
 
 /**
@@ -3200,7 +3320,9 @@ export type Input =
   | { remove_member: string }
   /** Expires all election timers now, to provoke a split vote; written `split_vote: all`. */
   | { split_vote: All }
-  /** Sets all election timers to expire together with the latest one; written `align_timers: all`. */
+  /**
+   * Sets all election timers to expire together with the latest one; written `align_timers: all`.
+   */
   | { align_timers: All }
   /** Staggers the election timers so that they expire far apart; written `spread_timers: all`. */
   | { spread_timers: All }
@@ -3246,7 +3368,9 @@ export type Input =
   | { hold: number }
   /** Delivers a message in flight now, given by the number of the event that sent it. */
   | { deliver: number }
-  /** Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried. */
+  /**
+   * Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried.
+   */
   | { write: string }
   /** Changes the client settings, `policies.client`. */
   | { set_client: Client }
@@ -3270,7 +3394,9 @@ export type Input =
   | { warn: Spell }
   /** Cancels all open requests of the named class. */
   | { cancel: string }
-  /** Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts. */
+  /**
+   * Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
+   */
   | {
     corrupt_disk: {
       /**
@@ -3292,11 +3418,15 @@ export type Input =
 export type Invariant =
   /** At most one leader is elected in a term (Raft, figure 3). */
   | "election_safety"
-  /** A leader never overwrites or cuts its own log (Raft, figure 3). */
+  /** A leader never overwrites or truncates its own log (Raft, figure 3). */
   | "leader_append_only"
-  /** Two logs with an entry of the same index and term are the same up to there (Raft, figure 3). */
+  /**
+   * Two logs with an entry of the same index and term are identical up to that entry (Raft, figure 3).
+   */
   | "log_matching"
-  /** What was committed in a term is in the logs of the leaders of all later terms (Raft, figure 3). */
+  /**
+   * An entry committed in a term is in the logs of the leaders of all later terms (Raft, figure 3).
+   */
   | "leader_completeness"
   /** No two replicas apply different entries at the same index (Raft, figure 3). */
   | "state_machine_safety"
@@ -3304,7 +3434,7 @@ export type Invariant =
   | "exactly_once"
   /** Only the latest attempt of a task is recorded as done. */
   | "fencing"
-  /** A replica holds nothing of a ballot, epoch or view above the one that it has promised. */
+  /** A replica holds no data from a ballot, epoch or view above the one that it has promised. */
   | "period_order"
   /** At most one replica serves under a lease at any moment. */
   | "one_lease";
@@ -3337,32 +3467,42 @@ export interface IoBurst {
 }
 
 /**
- * An event about a batch job. `job` is a place among the scenario's jobs, `stage` one among that job's
- * stages.
+ * An event about a batch job. `job` is an index into the scenario's jobs, and `stage` an index into
+ * that job's stages.
  */
 export type JobEvent =
-  /** The job has arrived, or the stage before is done: so many tasks are submitted. */
+  /** A stage submits its `tasks` tasks, because the job arrived or the previous stage finished. */
   | { event: "stage_began"; job: number; stage: number; tasks: number }
-  /** So many members of a gang get their nodes at once. */
+  /** A gang's `members` tasks are assigned to nodes at the same time. */
   | { event: "gang_admitted"; job: number; members: number }
-  /** A gang holds room for one more member, and waits for the rest. */
+  /** A gang reserves capacity for one more member, and waits for the rest. */
   | { event: "gang_holding"; held: number; job: number; needed: number }
-  /** A gang has fallen below its minimum: the members that are left are recalled. */
+  /** A gang has fallen below its minimum size, so its remaining members are preempted. */
   | { event: "gang_stopped"; job: number; members: number }
-  /** So many tasks of other queues are recalled to make room for the job. */
+  /** The scheduler preempts `tasks` tasks of other queues to free capacity for the job. */
   | { event: "share_reclaimed"; job: number; tasks: number }
-  /** A task was stopped: it loses the work since its last checkpoint, and keeps that before. */
+  /**
+   * A task was stopped. It loses the work since its last checkpoint (`lost`) and keeps the earlier
+   * work (`kept`).
+   */
   | { event: "work_lost"; kept: Seconds; lost: Seconds; task: TaskId }
   /** A task first fetches its block, or its part of the shuffle, from other nodes. */
   | { event: "input_fetching"; shuffle: boolean; task: TaskId; time: Seconds }
-  /** A slow task gets a copy; so much of it is done, in percent. */
+  /**
+   * A speculative copy of a slow task is launched. `progress` is the original's progress in percent.
+   */
   | { event: "copy_launched"; progress: number; task: TaskId }
-  /** A task is of no use any more: the other one of the two was first, or its job has failed. */
+  /**
+   * A task is cancelled, because its speculative counterpart `winner` finished first or its job
+   * failed.
+   */
   | { event: "task_cancelled"; task: TaskId; winner: TaskId | null }
-  /** The job's last task is done, or one was rejected. */
+  /** The job ended, because its last task was completed or one of its tasks was rejected. */
   | { event: "job_ended"; failed: boolean; job: number; turnaround: Seconds };
 
-/** Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their keys. */
+/**
+ * Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their keys.
+ */
 export interface Keys {
   /** Number of distinct keys. */
   count: number;
@@ -3380,25 +3520,29 @@ export type Lang =
   /** Chinese. */
   | "zh";
 
-/** The last entry of a log, as votes compare it: the later term wins, then the longer log. */
+/**
+ * The position of a log's last entry, ordered as elections compare logs: the later term wins, then the
+ * longer log.
+ */
 export interface LastEntry {
-  /** Its place. */
+  /** The entry's index. */
   index: Index;
-  /** Its term. */
+  /** The entry's term. */
   term: Term;
 }
 
 /**
- * Turnarounds of completed tasks: percentiles over time, in at most 32 buckets of equal width, and the
- * distribution of all. Seconds; by nearest rank, within 1/16 of the value above it.
+ * Turnaround times of completed tasks, in seconds: percentiles over time, in at most 32 buckets of
+ * equal width, and the distribution over the whole run. Percentiles use the nearest rank and are too
+ * high by at most 1/16.
  */
 export interface Latency {
   /**
-   * How many of all took at most so long and longer than the bar before, ascending; only bars with
-   * tasks. There are two bars to each doubling.
+   * The histogram of the whole run, as ascending pairs of inclusive upper bound and task count. Empty
+   * bars are omitted. There are two bars per power of two.
    */
   bars: [number, number][];
-  /** The median of the tasks completed in each bucket; 0 where none was. */
+  /** The median turnaround of the tasks completed in each bucket, or 0 for an empty bucket. */
   p50: number[];
   /** The 95th percentile. */
   p95: number[];
@@ -3408,143 +3552,147 @@ export interface Latency {
   width: Seconds;
 }
 
-/** The clients of one source. */
+/** The metrics of the clients of one workload source. */
 export interface LayerFigures {
-  /** Attempts for each request. */
+  /** The mean number of attempts per request. */
   amplification: number;
   /** Requests answered in time. */
   answered: number;
-  /** Attempts at them. */
+  /** The total number of attempts across all requests. */
   attempts: number;
   /** The source's class. */
   class: ClassId;
-  /** Requests given up. */
+  /** The number of requests that the clients gave up on. */
   failed: number;
-  /** Requests that were begun. */
+  /** The number of requests started. */
   requests: number;
   /** Open requests that have had a failure or a second attempt. */
   retrying: number;
 }
 
-/** How far to go at most. */
+/** Limits on how much one call may simulate. */
 export interface Limits {
   /**
-   * The most events, 10 million unless told otherwise. A run stops with the step in which it has so
-   * many, or after eight times as many steps that nothing came of.
+   * The maximum number of events, 10 million by default. A run stops after the step that reaches this
+   * number, or after eight times as many steps, since some steps emit no event.
    */
   maxEvents?: number | null;
 }
 
-/** A text, or an element of HTML with its content. */
+/** A text node, or an HTML element with its content. */
 export type Markup =
   /** Plain text. */
   | string
-  /** An element. */
+  /** An HTML element. */
   | {
-    /** Its content. */
+    /** The element's child nodes. */
     children: Markup[];
-    /** Its classes; may be empty. */
+    /** The element's CSS classes, which may be empty. */
     class: string;
-    /** Its tag name. */
+    /** The element's tag name. */
     tag: string;
   };
 
 /**
- * Who takes part. Joint, on the way from one set of voters to another, while `outgoing` is not empty:
- * then a majority of `voters` and a majority of `outgoing` have to agree.
+ * The members of a cluster. While `outgoing` is not empty, the cluster is in joint consensus between
+ * two sets of voters, and decisions need both a majority of `voters` and a majority of `outgoing`.
  */
 export interface Membership {
-  /** Who gets the log without a vote. */
+  /** The members that receive the log but do not vote. */
   learners: ReplicaSet;
-  /** While joint, the voters of the old configuration. */
+  /** The voters of the old configuration during joint consensus. */
   outgoing: ReplicaSet;
-  /** Whose votes count; while joint, those of the new configuration. */
+  /** The voting members; during joint consensus, those of the new configuration. */
   voters: ReplicaSet;
 }
 
-/** What a message is. */
+/** The type of a message. */
 export type MessageKind =
-  /** Client to gateway: do this task. */
+  /** A task submission, from a client to the gateway. */
   | "submit"
-  /** Gateway to client: it is done. */
+  /** A notice that a task is done, from the gateway to a client. */
   | "reply"
-  /** Control plane to worker: run this task. */
+  /** A command to run a task, from the control plane to a worker. */
   | "order"
-  /** Control plane to worker: stop this task and send it back. */
+  /** A command to stop a task and return it, from the control plane to a worker. */
   | "recall"
-  /** Worker to control plane: this task is done. */
+  /** A report that a task is done, from a worker to the control plane. */
   | "report"
-  /** Worker to control plane: this task was stopped, so much is left. */
+  /**
+   * A report that a task was stopped, with its remaining work, from a worker to the control plane.
+   */
   | "returned"
-  /** Worker to control plane: I am alive. */
+  /** A heartbeat from a worker to the control plane. */
   | "heartbeat"
-  /** Control plane to worker or gateway: it is recorded. */
+  /**
+   * An acknowledgement that a message was recorded, from the control plane to a worker or the gateway.
+   */
   | "ack"
-  /** Control node to worker or gateway: I do not lead, ask another. */
+  /** A redirection from a control node that is not the leader, to a worker or the gateway. */
   | "redirect"
-  /** Control node to worker or gateway: I lead. */
+  /** An announcement of leadership, from a control node to a worker or the gateway. */
   | "announce"
-  /** Gateway to control plane: an operator wants something changed. */
+  /** An operator's change request, from the gateway to the control plane. */
   | "operate"
-  /** Between control nodes: could I win an election? */
+  /** Raft's pre-vote request, which checks whether the sender could win an election. */
   | "pre_vote"
-  /** Between control nodes: elect me. */
+  /** Raft's request for a vote. */
   | "request_vote"
-  /** Between control nodes: my vote, or that you do not get it. */
+  /** Raft's reply that grants or refuses a vote. */
   | "vote"
-  /** Between control nodes: store these entries. */
+  /** Raft's request to append log entries. */
   | "append"
-  /** Between control nodes: whether they are stored. */
+  /** Raft's reply on whether the entries were stored. */
   | "append_reply"
-  /** Between control nodes: I lead, and have nothing new. */
+  /** A Raft leader's heartbeat, without new entries. */
   | "leader_beat"
-  /** Between control nodes: a piece of a snapshot. */
+  /** A chunk of a Raft snapshot. */
   | "snapshot"
-  /** Between control nodes: how much of it is stored. */
+  /** Raft's reply on how much of a snapshot is stored. */
   | "snapshot_reply"
-  /** Between control nodes: campaign now. */
+  /** Raft's request to start an election immediately. */
   | "timeout_now"
-  /** Between control nodes: what does a read have to see? */
+  /** Raft's request for the log index that a read must reflect. */
   | "read_index"
-  /** Between control nodes: this. */
+  /** Raft's reply with the log index that a read must reflect. */
   | "read_index_reply"
-  /** Control plane to gateway: your session is closed. */
+  /** A notice that a session has expired, from the control plane to the gateway. */
   | "expired"
-  /** Between control nodes: what another protocol than the first says, in its words. */
+  /** A message of a consensus protocol other than Raft, under that protocol's name for it. */
   | MessageName
-  /** Of a client, or of a membership protocol. */
+  /** A message of a client or of a membership protocol. */
   | ResilienceMessage
-  /** Between control nodes: about a corrupted entry. */
+  /** A message between control nodes about a corrupted log entry. */
   | RepairMessage;
 
 /** A message between control nodes, as the literature of their protocol calls it. */
 export type MessageName = "Accept" | "Accepted" | "Ack" | "AckEpoch" | "AckNewLeader" | "Alive" | "Chosen" | "Commit" | "CommitLeader" | "DoViewChange" | "FollowerInfo" | "GetState" | "Leading" | "Learn" | "Nack" | "NewEpoch" | "NewLeader" | "NewState" | "Nominate" | "Ping" | "Pong" | "Prepare" | "PrepareOk" | "Promise" | "Propose" | "Recovery" | "RecoveryResponse" | "Replicate" | "Replicated" | "Stale" | "StartView" | "StartViewChange" | "Sync" | "Synced" | "Values" | "View" | "Vote" | "append" | "append_reply" | "leader_beat" | "pre_vote" | "read_index" | "read_index_reply" | "request_vote" | "snapshot" | "snapshot_reply" | "timeout_now" | "vote";
 
-/** A message on its way. Its place is (now − sent) / (due − sent) of the way. */
+/** A message in flight. It has covered the fraction (now − sent) / (due − sent) of its path. */
 export interface MessageView {
-  /** When it arrives. */
+  /** The time at which the message arrives. */
   due: Seconds;
-  /** Where it comes from. */
+  /** The sender. */
   from: Site;
-  /** Whether it grants what was asked for, or refuses it; `null` when it is no such answer. */
+  /** Whether the message grants or refuses a request; `null` if it is not such a reply. */
   granted: boolean | null;
-  /** The event that sent it. */
+  /** The event that sent the message. */
   id: Seq;
-  /** True when the network will lose it. */
+  /** Whether the network will drop the message. */
   lost: boolean;
-  /** When it left. */
+  /** The time at which the message was sent. */
   sent: Seconds;
-  /** The task it is about, with its class. */
+  /** The task that the message is about, with its class. */
   task: [TaskId, ClassId] | null;
-  /** Where it goes. */
+  /** The recipient. */
   to: Site;
-  /** What it is. */
+  /** The kind of message. */
   what: MessageKind;
 }
 
-/** Figures of a run so far. */
+/** The metrics of a run so far. */
 export interface Metrics {
-  /** Of all completed tasks. */
+  /** The statistics of all completed tasks. */
   all: Summary;
   /**
    * Jain's fairness index of the nodes' utilisation: 1 when all are equally busy, 1/n when one does it
@@ -3553,7 +3701,7 @@ export interface Metrics {
   balance: number;
   /** Batch jobs and their queues, where the run has jobs. */
   batch?: BatchView | null;
-  /** What the nodes cost: the price of each for the time it was in service. */
+  /** The total cost of the nodes: each node's price multiplied by its time in service. */
   cost: number;
   /** The part of `cost` that went into busy processors. */
   cost_used: number;
@@ -3566,29 +3714,35 @@ export interface Metrics {
    * With fewer than two tenants, that of the tasks' slowdowns.
    */
   fairness: number;
-  /** From the first arrival to the last completion, seconds. */
+  /** The time from the first arrival to the last completion, in seconds. */
   makespan: number;
   /** Mean number of tasks in the system, waiting or running, since the start. */
   mean_in_system: number;
   /** Mean number of tasks that neither run nor do I/O, since the start. */
   mean_waiting: number;
-  /** Tasks that missed their deadline: done after it, turned away, or past it and not done yet. */
+  /**
+   * The number of tasks that missed their deadline: completed late, rejected, or overdue and
+   * unfinished.
+   */
   missed: number;
-  /** Mean over the completed tasks of how far their work was from what it was predicted to be, seconds. */
+  /**
+   * The mean absolute difference between the predicted and the actual work of completed tasks, in
+   * seconds.
+   */
   prediction_error: number;
-  /** What the probe found, in a scenario with `compare`. */
+  /** The measurements of the probe client, in a scenario with `compare`. */
   probe?: ProbeFigures | null;
   /** Clients, detection, healing, alarms and availability, where the run has any of them. */
   resilience?: ResilienceView | null;
-  /** The course of things over time. */
+  /** The time series of the run. */
   series: Series;
   /** Completed tasks per second since the start. */
   throughput: number;
-  /** Busy processor time over the processor time of all nodes, removed ones included. */
+  /** Busy processor time divided by the processor time of all nodes, including removed ones. */
   utilisation: number;
 }
 
-/** The reason of a decision. */
+/** The reason for a decision. */
 export type MultiPaxosWhy =
   /** {node} starts as an acceptor; its disk has the promise of ballot {ballot} */
   | { ballot: Ballot; why: "started" }
@@ -3634,7 +3788,9 @@ export interface Network {
    * plane.
    */
   latency?: Distribution | null;
-  /** Probability that a message is lost, from 0 to 0.9. A sender that needs an answer retransmits. */
+  /**
+   * Probability that a message is lost, from 0 to 0.9. A sender that needs an answer retransmits.
+   */
   loss?: number;
   /** Coordinates of regions by name, for the balancer `geoproximity`. Default: none. */
   places?: Record<string, Place>;
@@ -3665,17 +3821,17 @@ export type NodeAffinityPolicy =
   /** Nodes count regardless of the container's node selector and affinity. */
   | "ignore";
 
-/** How a node is. */
+/** The health of a node. */
 export type NodeHealth =
-  /** It works. */
+  /** The node works normally. */
   | "up"
-  /** It works, slower than it was made to. */
+  /** The node works, but below its nominal speed. */
   | "slow"
-  /** It is frozen. */
+  /** The node is frozen. */
   | "paused"
-  /** It is down. */
+  /** The node is down. */
   | "crashed"
-  /** It was taken out of service. */
+  /** The node has been taken out of service. */
   | "removed";
 
 /** A worker node, numbered in the order in which nodes joined. */
@@ -3726,7 +3882,9 @@ export interface NodeSpec {
   cpu?: number;
   /** Disk capacity, in any unit that tasks and services also use. Default 0. */
   disk?: number;
-  /** Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default: none. */
+  /**
+   * Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default: none.
+   */
   extended?: Record<string, number>;
   /** Names of the container images that the node already has at the start. Default: none. */
   images?: string[];
@@ -3750,7 +3908,9 @@ export interface NodeSpec {
   speed?: number;
   /** Taints, which repel containers that do not tolerate them. Default: none. */
   taints?: Taint[];
-  /** Load-balancing weight: the node's relative share of tasks under weighted balancers. Default 1. */
+  /**
+   * Load-balancing weight: the node's relative share of tasks under weighted balancers. Default 1.
+   */
   weight?: number;
 }
 
@@ -3765,17 +3925,17 @@ export type NodeTaintsPolicy =
 export interface Note {
   /** Path of the setting, such as `policies.place`; empty for the input as a whole. */
   path: string;
-  /** What is ignored, and why. */
+  /** Explanation of what is ignored, and why. */
   reason: string;
 }
 
-/** How the terms, ballots, epochs or views of a protocol fit into a `Term`. */
+/** The encoding of a protocol's terms, ballots, epochs or views as a `Term`. */
 export type Numbering =
-  /** As they are. */
+  /** The protocol's number equals the term. */
   | "from_one"
-  /** View 0 is term 1. */
+  /** The protocol counts from 0, so view 0 is term 1. */
   | "from_zero"
-  /** Sixteen times the round, plus the replica. */
+  /** The term is 16 times the ballot's round, plus the replica ID. */
   | "ballots";
 
 /** Operator of a label selector requirement. */
@@ -3793,64 +3953,64 @@ export type Operator =
   /** The label is an integer less than the value; for node labels only. */
   | "lt";
 
-/** What of a scenario is replaced before it runs. */
+/** Overrides that are applied to a scenario before it runs. */
 export interface Options {
-  /** The seed of all chance. */
+  /** The random seed. */
   seed?: number | null;
   /** Values by their paths: `{ "policies.queue": "sjf", "nodes.0.count": 4 }`. */
   set?: Record<string, unknown>;
-  /** When the run ends. */
+  /** The time at which the run ends. */
   until?: Time | null;
 }
 
-/** Where a chain comes from. */
+/** The root cause at which a causal chain ends. */
 export type Origin =
-  /** A client had something to be done. */
+  /** Work submitted by a client. */
   | "workload"
-  /** A person did it. */
+  /** An input from the user. */
   | "hand"
-  /** The scenario's script did it. */
+  /** A step of the scenario's script. */
   | "script"
-  /** The scenario's random faults did it. */
+  /** One of the scenario's random faults. */
   | "fault"
-  /** It is so since the start of the run. */
+  /** The initial state of the run. */
   | "start"
-  /** What came before is not kept any more. */
+  /** An unknown origin, because the earlier events are no longer retained. */
   | "forgotten";
 
-/** What came of a run. */
+/** The result of a run. */
 export interface Outcome {
   /** The first safety violation. */
   broken?: Violation | null;
-  /** The scenario's claims, and what became of them. */
+  /** The scenario's expectations and their results. */
   claims: Claim[];
-  /** Figures of each class of tasks. */
+  /** The metrics of each task class. */
   classes: ClassView[];
-  /** Their containers. */
+  /** The containers of the services. */
   containers?: ContainerView[];
-  /** How many events there were. */
+  /** The number of events. */
   events: number;
-  /** The hash of them all: equal on every host. */
+  /** The hash of all events, which is the same on every host. */
   fingerprint: string;
-  /** True when every claim of the scenario is met. */
+  /** Whether every expectation of the scenario is met. */
   met: boolean;
-  /** Figures of the whole. */
+  /** The metrics of the whole run. */
   metrics: Metrics;
-  /** The rule of the protocol that is broken on purpose. */
+  /** The consensus protocol's rule that the scenario deliberately breaks, if any. */
   mistake?: string | null;
   /** The settings that have no effect and the steps that were skipped, each with the reason. */
   notes: Note[];
-  /** When the run ended, or was looked at. */
+  /** The time at which the run ended or the report was taken. */
   now: Seconds;
-  /** False when a limit was met before the run came to its end. */
+  /** Whether the run has ended. False if a limit was reached first. */
   over: boolean;
-  /** What is left undone, and why. */
+  /** The work that is left undone, with the reasons. */
   progress: Progress;
   /** The scenario's seed. */
   seed: number;
   /** The services. */
   services?: ServiceView[];
-  /** Where the tasks stand. */
+  /** The number of tasks in each state. */
   tally: Tally;
   /** The scenario's title. */
   title: string;
@@ -3898,11 +4058,11 @@ export type PaceSelect =
 export interface ParamEntry {
   /** Default value; for a choice, the index of the option. */
   default: PolicyValue;
-  /** What it does. */
+  /** A description of the parameter's effect. */
   help: string;
-  /** How scenarios spell it. */
+  /** The parameter's name in scenario files. */
   key: string;
-  /** What it takes, in words. */
+  /** A description of the accepted values. */
   takes: string;
 }
 
@@ -3922,7 +4082,7 @@ export type Partitioner =
    */
   | "ranges";
 
-/** The reason of a decision. */
+/** The reason for a decision. */
 export type PaxosWhy =
   /** {node} starts as an acceptor; the last lock on its disk is {lock} */
   | { lock: Ballot; why: "started" }
@@ -3949,13 +4109,13 @@ export type PaxosWhy =
 
 /** A peer as its leader sees it. */
 export interface PeerView {
-  /** Whether it was heard of since the last check of the quorum. */
+  /** Whether the peer has answered since the last quorum check. */
   active: boolean;
-  /** How entries flow. */
+  /** The mode of replication to the peer. */
   flow: Flow;
-  /** Which. */
+  /** The peer's ID. */
   id: ReplicaId;
-  /** The last entry that is known to be there. */
+  /** The highest index known to be replicated on the peer. */
   match_index: Index;
   /** The next entry to send. */
   next_index: Index;
@@ -4149,34 +4309,34 @@ export type PlacePolicy =
   /** Places each task on the node with the highest `score(task, node)` of a script. */
   | { script: Script };
 
-/** What scores nodes. */
+/** A score plugin, which ranks the feasible nodes. */
 export type Plugin =
-  /** Fewer taints that make a node less welcome. */
+  /** A preference for nodes with fewer untolerated `PreferNoSchedule` taints. */
   | "TaintToleration"
-  /** More of the preferred labels. */
+  /** A preference for nodes that match more of the pod's preferred node affinity. */
   | "NodeAffinity"
-  /** Fewer pods of the kind in the domain. */
+  /** A preference for topology domains with fewer matching pods. */
   | "PodTopologySpread"
-  /** Other pods near or far, as preferred. */
+  /** A preference for nodes that satisfy preferred inter-pod affinity and anti-affinity. */
   | "InterPodAffinity"
-  /** Emptier or fuller, by the strategy. */
+  /** A preference for emptier or fuller nodes, depending on the scoring strategy. */
   | "NodeResourcesFit"
-  /** Resources that are taken evenly. */
+  /** A preference for nodes whose resources would be evenly utilised. */
   | "NodeResourcesBalancedAllocation"
-  /** Images that are there already. */
+  /** A preference for nodes that already have the pod's images. */
   | "ImageLocality";
 
-/** What one plugin gave a node. */
+/** The score that one plugin gave a node. */
 export interface PluginScore {
-  /** From 0 to 100. */
+  /** The normalised score, from 0 to 100. */
   normalized: number;
   /** The plugin. */
   plugin: Plugin;
-  /** Its number before it is set in relation to other nodes. */
+  /** The score before normalisation across nodes. */
   raw: number;
-  /** What the plugin counts for. */
+  /** The plugin's weight. */
   weight: number;
-  /** Both multiplied: what is added to the total. */
+  /** The product of `normalized` and `weight`, which is added to the node's total. */
   weighted: number;
 }
 
@@ -4278,19 +4438,19 @@ export interface Policies {
 
 /** A policy. */
 export interface PolicyEntry {
-  /** How scenarios spell it. */
+  /** The policy's name in scenario files. */
   key: string;
-  /** The field's standard name. */
+  /** The policy's standard name in the literature. */
   name: string;
-  /** What can be set. */
+  /** The policy's parameters. */
   params: ParamEntry[];
-  /** The paper or book that it comes from. */
+  /** The paper or book that the policy comes from. */
   source: string;
-  /** One sentence. */
+  /** A one-sentence description. */
   summary: string;
 }
 
-/** Which table a policy stands in. */
+/** The kind of a policy, which determines the table that lists it. */
 export type PolicyFamily = "queue" | "balance" | "place" | "predict";
 
 /** Value of a policy parameter; for a choice, the index of the option. */
@@ -4300,11 +4460,11 @@ export type PolicyValue =
   | Seconds[]
   | number[];
 
-/** A policy in force. */
+/** An active policy. */
 export interface PolicyView {
-  /** How scenarios spell it. */
+  /** The name of the policy in scenario files. */
   key: string;
-  /** Its parameters as scenarios spell them: key and value. */
+  /** The policy's parameters as pairs of key and value, as written in scenario files. */
   params: [string, PolicyValue][];
 }
 
@@ -4334,17 +4494,17 @@ export interface Pool {
 
 /** Counts of the nodes of all pools. */
 export interface PoolFigures {
-  /** That have joined. */
+  /** The number of nodes that have joined. */
   added: number;
-  /** In service. */
+  /** The number of nodes in service. */
   nodes: number;
-  /** The most in service at a time. */
+  /** The highest number of nodes in service at once. */
   peak: number;
-  /** Taken back by their provider. */
+  /** The number of spot nodes that their provider reclaimed. */
   reclaimed: number;
-  /** Removed as unneeded. */
+  /** The number of nodes that were removed as unneeded. */
   removed: number;
-  /** Removed for a cheaper one. */
+  /** The number of nodes that were replaced by a cheaper one. */
   replaced: number;
 }
 
@@ -4420,7 +4580,7 @@ export interface Predictive {
   season?: Duration | null;
 }
 
-/** The reason of a decision. */
+/** The reason for a decision. */
 export type PrimaryBackupWhy =
   /** {node} starts with view {view} from its disk */
   | { view: Term; why: "started" }
@@ -4451,36 +4611,40 @@ export type PrimaryBackupWhy =
 export interface ProbeFigures {
   /** Writes that were answered. */
   answered: number;
-  /** True once safety is violated. */
+  /** Whether safety has been violated. */
   broken: boolean;
   /** Disk writes of all control nodes for each committed command. */
   disk_writes: number;
-  /** The last time that the leader was struck by a fault. */
+  /** The timeline of the most recent leader fault. */
   failover: Failover | null;
-  /** The last outage, or the one that is going on. */
+  /** The duration of the latest outage, which may be ongoing. */
   last_outage: number;
-  /** The longest outage: from the sending of a write that got no answer in time to the next answer. */
+  /**
+   * The longest outage: from the sending of a write that got no answer in time to the next answer.
+   */
   longest_outage: number;
   /** Answered writes that a later leader does not have. */
   lost: number;
-  /** Messages between control nodes for each committed command, heartbeats and elections included. */
+  /**
+   * Messages between control nodes for each committed command, heartbeats and elections included.
+   */
   messages: number;
   /**
-   * The mean time to an answer that came in time, without the client's own way, in mean round trips
-   * between control nodes.
+   * The mean latency of writes that were answered in time, excluding the client's own network delay,
+   * in units of the mean round trip between control nodes.
    */
   round_trips: number;
-  /** All outages together. */
+  /** The total duration of all outages. */
   total_outage: number;
-  /** True while an outage is going on. */
+  /** Whether an outage is ongoing. */
   unavailable: boolean;
 }
 
-/** What a `View` does not say of how a run gets on. */
+/** Liveness and availability metrics of a run that a `View` does not contain. */
 export interface Progress {
   /**
-   * Of the tasks that are counted as rejected, those that were withdrawn: copies that lost, attempts
-   * that were given up.
+   * The number of tasks counted as rejected that were in fact cancelled: redundant copies that lost,
+   * and abandoned attempts.
    */
   cancelled: number;
   /**
@@ -4495,16 +4659,21 @@ export interface Progress {
   failovers: number;
   /** The time at which the last leader failed, while it has no successor. */
   leader_failed_at: Seconds | null;
-  /** The number of reads that were requested from control nodes, including those that got no answer. */
+  /**
+   * The number of reads that were requested from control nodes, including those that got no answer.
+   */
   reads: number;
-  /** Times a primary served again in the same view, after its lease had lapsed or it had restarted. */
+  /**
+   * The number of times that a primary resumed serving in the same view, after its lease had lapsed or
+   * it had restarted.
+   */
   renewals: number;
   /**
    * Microseconds in which nothing could be committed: there was no leader, or it could not reach a
    * quorum that writes.
    */
   unavailable_us: number;
-  /** `null` when every task that arrived has ended. */
+  /** The unfinished work, or `null` if every task that arrived has ended. */
   unfinished: Unfinished | null;
   /** The seconds from sending a write to its acknowledgement, in a scenario with `compare`. */
   write_latency: Stat | null;
@@ -4512,27 +4681,27 @@ export interface Progress {
 
 /** A container that keeps a node from being drained. */
 export interface ProtectedView {
-  /** Which. */
+  /** The ID of the container. */
   container: ContainerId;
-  /** How many have to stay ready. */
+  /** The number of the service's containers that must stay ready. */
   must_stay: number;
-  /** Where it is. */
+  /** The node on which the container runs. */
   node: NodeId;
-  /** How many containers of its service are ready. */
+  /** The number of ready containers in the same service. */
   ready: number;
 }
 
 /** The protocol of a replicated control plane. */
 export interface ProtocolView {
-  /** How scenarios spell it. */
+  /** The name of the protocol in scenario files. */
   key: string;
-  /** The rule that is broken on purpose. */
+  /** The protocol rule that is deliberately broken, if any. */
   mistake: string | null;
-  /** How its periods fit into the terms of a view. */
+  /** The mapping from the protocol's leadership periods to the term numbers in this view. */
   numbering: Numbering;
 }
 
-/** The reason of a decision of any protocol. */
+/** The reason for a decision of any protocol. */
 export type ProtocolWhy =
   | ConsensusWhy
   | PaxosWhy
@@ -4807,28 +4976,30 @@ export type QueuePolicy =
   /** Runs the task with the smallest `key(task, now)` of a script. */
   | { script: Script };
 
-/** Tasks that wait, in the order in which they would run if nothing changed, at most 64 of them. */
+/**
+ * Tasks that wait, in the order in which they would run if nothing changed, at most 64 of them.
+ */
 export interface QueueView {
   /**
-   * Those that do I/O and come back here, the soonest first, at most 64 of them. They do not count as
-   * waiting here.
+   * The tasks that are blocked on I/O and will return to this queue, soonest first, at most 64 of
+   * them. They do not count as waiting in the queue.
    */
   blocked: BlockedView[];
-  /** How many wait in all. */
+  /** The total number of waiting tasks. */
   length: number;
-  /** The most it holds, when that is bounded. */
+  /** The capacity of the queue, if it is bounded. */
   limit: number | null;
-  /** The first of them. */
+  /** The tasks at the front of the queue. */
   tasks: TaskView[];
 }
 
-/** How a read was confirmed. */
+/** The method by which a read was confirmed. */
 export type ReadRule =
-  /** A quorum answered a round of heartbeats sent after the read was asked. */
+  /** A quorum answered a round of heartbeats sent after the read arrived. */
   | "quorum_answered"
   /** The leader holds a lease. */
   | "lease"
-  /** Nothing was asked: it may be stale. */
+  /** No other replica was asked, so the result may be stale. */
   | "local";
 
 /** Read mode of the control plane. */
@@ -4840,34 +5011,34 @@ export type ReadWay =
   /** Lease read: answered at once while the leader holds a lease. */
   | "lease";
 
-/** What was compared when a node was ruled out. */
+/** The reason why a node was rejected, with the values that were compared. */
 export type Reason =
   /** The node takes no new pods, and the pod does not tolerate that. */
   | "Unschedulable"
   /** The pod names another node. */
   | {
     OtherNode: {
-      /** The one it names. */
+      /** The node name that the pod requires. */
       wanted: string;
     };
   }
   /** The pod does not tolerate a taint. */
   | {
     Untolerated: {
-      /** What the taint does. */
+      /** The taint's effect. */
       effect: Effect;
-      /** The taint's name. */
+      /** The taint's key. */
       key: string;
       /** The taint's value. */
       value: string;
     };
   }
-  /** A label is not the one that the pod selects by. */
+  /** A node label does not match the pod's node selector. */
   | {
     OtherLabel: {
       /** The value that the node has. */
       found: string | null;
-      /** The label. */
+      /** The label's key. */
       key: string;
       /** The value that the pod wants. */
       wanted: string;
@@ -4875,81 +5046,81 @@ export type Reason =
   }
   /** No required term of node affinity is met. */
   | "NoTermMet"
-  /** The node has as many pods as it takes. */
+  /** The node has reached its pod limit. */
   | {
     TooManyPods: {
-      /** The most it takes. */
+      /** The node's pod limit. */
       max: number;
-      /** Pods on it. */
+      /** Number of pods on the node. */
       pods: number;
     };
   }
-  /** Less is free than the pod asks for. */
+  /** The node has less of a resource free than the pod requests. */
   | {
     Insufficient: {
-      /** What there is in all. */
+      /** The node's total allocatable amount. */
       allocatable: number;
-      /** What the pod asks for. */
+      /** The amount that the pod requests. */
       asked: number;
-      /** What is free. */
+      /** The amount that is free on the node. */
       free: number;
-      /** Of which resource. */
+      /** The resource's name. */
       resource: string;
     };
   }
   /** The node is in no domain of a topology that the pod needs. */
   | {
     NoTopology: {
-      /** The label it lacks. */
+      /** The topology label that the node lacks. */
       key: string;
     };
   }
-  /** Its domain would exceed the emptiest by too many pods. */
+  /** The node's topology domain would exceed the emptiest domain by more than `max_skew` pods. */
   | {
     Skew: {
-      /** Matching pods in it. */
+      /** Number of matching pods in the node's domain. */
       count: number;
       /** The node's domain. */
       domain: string;
-      /** The topology. */
+      /** The topology key. */
       key: string;
-      /** Matching pods in the emptiest domain. */
+      /** Number of matching pods in the emptiest domain. */
       least: number;
-      /** By how many a domain may exceed it. */
+      /** The largest allowed difference from the emptiest domain. */
       max_skew: number;
-      /** 1 when the newcomer matches too. */
+      /** The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0. */
       own: number;
     };
   }
-  /** Its domain has no pod that the pod has to be near to. */
+  /** The node's domain has no pod that satisfies the incoming pod's required affinity. */
   | {
     NotMet: {
       /** The node's domain. */
       domain: string;
-      /** The topology. */
+      /** The topology key. */
       key: string;
     };
   }
-  /** Its domain has a pod that the pod must not be near to. */
+  /** The node's domain has a pod that the incoming pod's anti-affinity excludes. */
   | {
     Refused: {
       /** The node's domain. */
       domain: string;
-      /** The topology. */
+      /** The topology key. */
       key: string;
     };
   }
-  /** Its domain has a pod that must not be near to the pod. */
+  /** The node's domain has a pod whose anti-affinity excludes the incoming pod. */
   | {
     RefusedByOthers: {
       /** The node's domain. */
       domain: string;
-      /** The topology. */
+      /** The topology key. */
       key: string;
     };
   };
 
-/** What `Reconfigured` is about. */
+/** The part of a scenario that an `Reconfigured` event changed. */
 export type ReconfiguredPart = "client" | "retry" | "guard" | "admit" | "errors" | "detect" | "heal" | "standby";
 
 /**
@@ -4981,17 +5152,17 @@ export interface Redundancy {
   zone_mttf?: Duration | null;
 }
 
-/** Why a leader refuses a request. */
+/** The reason why a leader refuses a request. */
 export type Refusal =
-  /** It is handing over to another replica. */
+  /** The leader is transferring leadership to another replica. */
   | "transferring"
   /** Another change of membership is not committed yet. */
   | "change_in_progress"
-  /** It has not committed anything in its own term yet. */
+  /** The leader has not committed an entry in its own term yet. */
   | "nothing_committed_in_term"
   /** The change would leave no voter. */
   | "no_voters"
-  /** The change changes nothing. */
+  /** The request would have no effect. */
   | "no_change"
   /** The learner is too far behind to vote. */
   | "not_caught_up"
@@ -4999,48 +5170,48 @@ export type Refusal =
   | "not_a_voter"
   /** Too many requests are waiting. */
   | "busy"
-  /** It stopped leading before it could answer. */
+  /** The replica lost its leadership before it could answer. */
   | "leadership_lost"
-  /** Its protocol has no such thing. */
+  /** The protocol does not support this kind of request. */
   | "unsupported";
 
 /** A region of the network. */
 export type RegionId = number;
 
-/** Why a task was not taken in. */
+/** The reason why a task was rejected. */
 export type RejectReason =
-  /** The queue has no place left. */
+  /** The queue is full. */
   | "queue_full"
   /** No node is large enough. */
   | "no_node_fits"
-  /** A task that it waits for was not taken in. */
+  /** A task that this one depends on was rejected. */
   | "dependency_rejected"
-  /** The event that is its cause has the reason. */
+  /** The task was dropped. The causing event holds the reason. */
   | "dropped";
 
 /** One reason why a node was ruled out. */
 export interface Rejection {
-  /** Which filter did it. */
+  /** The filter that rejected the node. */
   filter: Filter;
-  /** What was compared. */
+  /** The reason, with the values that were compared. */
   reason: Reason;
-  /** Whether putting others out might help. */
+  /** Whether preempting other pods might help. */
   status: Status;
 }
 
-/** What a rule does, with the figures that it went by. */
+/** An action of a healing rule, with the measurements that it was based on. */
 export type Remedy =
-  /** Starts a worker anew, `after` it was given up. */
+  /** Restarts a worker. `after` is the time since it was declared down. */
   | { restart: { after: Seconds; node: NodeId } }
   /** Takes a worker out of service and adds one like it. */
   | { replace: { node: NodeId } }
-  /** Moves so many tasks off a worker, with the work that was done on them. */
+  /** Moves `tasks` tasks off a worker, preserving their progress. */
   | { migrate: { node: NodeId; tasks: number } }
-  /** Gives a worker no new tasks, for `length` at least. */
+  /** Stops assigning tasks to a worker for at least `length`. */
   | { eject: { length: Seconds; node: NodeId } }
   /** Ends an ejection. */
   | { return: { node: NodeId } }
-  /** Does not give a task out again. */
+  /** Stops dispatching a task. */
   | { quarantine: { task: TaskId; times: number } }
   /** Moves everything off a worker. */
   | { drain: { node: NodeId } }
@@ -5048,18 +5219,23 @@ export type Remedy =
   | { uncordon: { node: NodeId } }
   /** Lets a new balancer place this share of the tasks. */
   | { trial: { percent: number } }
-  /** Puts it in force; the mean response times under it and under the old one. */
+  /**
+   * Adopts the balancer on trial. The fields are the mean response times of the new and the old
+   * balancer.
+   */
   | { promote: { baseline: Seconds; canary: Seconds } }
-  /** Ends its trial. */
+  /** Ends the trial and keeps the old balancer. */
   | { roll_back: { baseline: Seconds; canary: Seconds } }
   /** Does nothing about a worker, because the budget is spent. */
   | { withheld: { node: NodeId } };
 
 /** A message between control nodes about a corrupted entry. */
 export type RepairMessage =
-  /** Who has this entry? */
+  /** A request for an intact copy of an entry. */
   | "repair_request"
-  /** The entry, a snapshot that contains it, or that it was never committed. */
+  /**
+   * A reply with the entry, a snapshot that contains it, or a notice that it was never committed.
+   */
   | "repair_reply";
 
 /** A replica of the control plane; below `REPLICAS_MAX`. */
@@ -5068,56 +5244,56 @@ export type ReplicaId = number;
 /** A set of replicas, in ascending order. */
 export type ReplicaSet = ReplicaId[];
 
-/** A replica at one moment. */
+/** A replica's state at one point in time. */
 export interface ReplicaView {
   /** Volatile: the last entry known to be committed. */
   commit_index: Index;
-  /** Persistent: the latest term it has seen. */
+  /** Persistent: the latest term that the replica has seen. */
   current_term: Term;
-  /** Persistent: the first entry in the log, of which later ones may be shown only. */
+  /** Persistent: the index of the first log entry. `log_terms` may begin later. */
   first_index: Index;
-  /** Which. */
+  /** The replica's ID. */
   id: ReplicaId;
   /** Volatile: the last entry applied. */
   last_applied: Index;
   /** Persistent: the last entry in the log. */
   last_index: Index;
-  /** Who leads, as far as it knows. */
+  /** The current leader, if known. */
   leader: ReplicaId | null;
-  /** Leaders only: whether it may answer reads by its lease. */
+  /** Leaders only: whether the replica holds a lease under which it may answer reads. */
   lease: boolean;
   /**
    * Persistent: the terms of the last entries, 64 at most; the last is that of `last_index`. A hole
    * has term 0.
    */
   log_terms: Term[];
-  /** The members by the latest configuration in the log. */
+  /** The latest membership in the log. */
   membership: Membership;
-  /** Where that configuration stands in the log; 0 when it was given at the start. */
+  /** The log index of `membership`; 0 for the initial membership. */
   membership_index: Index;
-  /** Volatile, leaders only: the others. */
+  /** Volatile, leaders only: the replication state of each peer. */
   peers: PeerView[];
-  /** Reads that wait to be confirmed. */
+  /** The number of reads that wait to be confirmed. */
   reads_pending: number;
-  /** What it is. */
+  /** The replica's role. */
   role: Role;
   /** Persistent: the last entry in the snapshot and its term. */
   snapshot: [Index, Term] | null;
-  /** Bytes of a snapshot that is arriving. */
+  /** The number of bytes received of an incoming snapshot. */
   snapshot_received: number | null;
-  /** Leaders only: who is to lead next. */
+  /** Leaders only: the target of a leadership transfer in progress. */
   transfer: ReplicaId | null;
-  /** Persistent: who got its vote in that term. */
+  /** Persistent: the candidate voted for in `current_term`. */
   voted_for: ReplicaId | null;
-  /** The votes of its campaign; empty unless it campaigns. */
+  /** The tally of the replica's campaign; empty unless it is campaigning. */
   votes: Votes;
 }
 
-/** A vertical recommendation, in processors. */
+/** A vertical autoscaling recommendation for a CPU request, in processors. */
 export interface RequestAdvice {
   /** A request below this is too small. */
   lower: number;
-  /** What to request. */
+  /** The recommended request. */
   target: number;
   /** A request above this is too large. */
   upper: number;
@@ -5129,75 +5305,75 @@ export type RequestFailure =
   | "breaker_open"
   /** The client's retry budget is spent: nothing was sent. */
   | "budget_spent"
-  /** The client has as many calls in flight as it allows itself: nothing was sent. */
+  /** The client has reached its limit of calls in flight: nothing was sent. */
   | "concurrency_limit"
-  /** The way to the gateway is cut, or every worker is down. */
+  /** The network path to the gateway is cut, or every worker is down. */
   | "unreachable"
   /** Workers are up, but each of them is ejected or a spare. */
   | "ejected"
   /** No answer came in time. The work may have been done. */
   | "timeout"
-  /** The server refused it to keep its queue short. */
+  /** The server rejected the attempt to keep its queue short. */
   | "shed"
-  /** The server refused it by a rate limit. */
+  /** The server rejected the attempt because of a rate limit. */
   | "rate_limited"
-  /** The deadline of the whole request is over. */
+  /** The deadline of the whole request has passed. */
   | "deadline"
   /** The service answered with an error. The work may have been done. */
   | "error"
   /** The call to the next layer failed. */
   | "downstream"
-  /** Too many workers were lost while they ran it. */
+  /** Too many workers were lost while running the request. */
   | "quarantined"
-  /** The client withdrew it. */
+  /** The client cancelled the request. */
   | "cancelled";
 
 /** A request of a client, numbered in the order in which they began. */
 export type RequestId = number;
 
-/** Why a task went back to the dispatcher. */
+/** The reason why a task went back to the dispatcher. */
 export type RequeueReason =
-  /** The node it was assigned to is believed to be down. */
+  /** The task's node is believed to be down. */
   | "node_lost"
-  /** The node it was assigned to was taken out of service. */
+  /** The task's node was taken out of service. */
   | "node_removed"
-  /** The node refused it or had lost it. */
+  /** The node refused the task or had lost it. */
   | "node_restarted"
-  /** The central queue wanted its place for another. */
+  /** The central queue preempted the task in favour of another. */
   | "preempted"
-  /** Its slice was over. */
+  /** The task's time slice expired. */
   | "slice_over"
-  /** It does I/O, and is to be given out anew when that is done. */
+  /** The task is doing I/O, and will be dispatched again afterwards. */
   | "blocked"
-  /** Its worker dropped it: it is rejected next. */
+  /** The worker dropped the task, which is rejected next. */
   | "dropped";
 
 /** A message of a client or of a membership protocol. */
 export type ResilienceMessage =
-  /** Client to gateway: withdraws an attempt. */
+  /** The cancellation of an attempt, from a client to the gateway. */
   | "cancel"
-  /** Between members: asks for an answer. */
+  /** A liveness probe from one member to another. */
   | "probe"
-  /** Between members: asks to probe a third one. */
+  /** A request that a member probe a third member. */
   | "probe_request"
-  /** Between members: answers a probe. */
+  /** The response to a probe. */
   | "probe_ack"
-  /** Between members: heartbeat counters. */
+  /** Heartbeat counters, gossiped between members. */
   | "gossip";
 
 /** The resilience of a run. A part that the run does not use is absent. */
 export interface ResilienceView {
   /** The alarms, in the order of the scenario. */
   alarms: AlarmView[];
-  /** How available the redundant service was. */
+  /** The availability of the redundant service. */
   availability: AvailabilityFigures | null;
-  /** What the clients saw. */
+  /** The metrics observed by the clients. */
   clients: ClientFigures | null;
-  /** How the failure detector did. */
+  /** The metrics of the failure detector. */
   detector: DetectorFigures | null;
   /** The workers that are ejected. */
   ejected: NodeId[];
-  /** What the healing rules did. */
+  /** The counts of self-healing actions. */
   healing: HealingFigures | null;
   /** The workers that wait as spares. */
   spares: NodeId[];
@@ -5227,20 +5403,20 @@ export interface Restart {
 
 /** Restart policy of a container. */
 export type RestartPolicy =
-  /** Restarts it however it ended. */
+  /** Restarts the container however it ended. */
   | "always"
-  /** Restarts it after an error exit or failed checks. */
+  /** Restarts the container after an error exit or failed checks. */
   | "on_failure"
-  /** Never restarts it. */
+  /** Never restarts the container. */
   | "never";
 
-/** Why a node of a pool goes. */
+/** The reason why a node is removed from its pool. */
 export type Retirement =
-  /** What it holds fits elsewhere. */
+  /** The node's workload fits on other nodes. */
   | "unneeded"
   /** A cheaper node has joined. */
   | "replaced"
-  /** Its provider takes it back. */
+  /** The provider is reclaiming the spot node. */
   | "spot_notice";
 
 /** Policy of the `retry` family: its key, or a map from its key to its parameters. */
@@ -5335,15 +5511,15 @@ export type RetryPolicy =
   /** Waits for as long as `delay(attempt)` of a script says, or gives up. */
   | { script: Script };
 
-/** What a replica is to the others. */
+/** A replica's role in its cluster. */
 export type Role =
-  /** It answers, and waits for a leader to fall silent. */
+  /** A replica that answers requests and waits for its leader to fall silent. */
   | "follower"
-  /** It asks whether it could win an election. */
+  /** A replica that asks whether it could win an election. */
   | "pre_candidate"
-  /** It asks for votes. */
+  /** A replica that requests votes. */
   | "candidate"
-  /** It decides what the log says. */
+  /** A replica that decides the contents of the log. */
   | "leader";
 
 /** Rolling update of a service. */
@@ -5356,41 +5532,41 @@ export interface Rollout {
   service: string;
 }
 
-/** A rule that decided something. */
+/** The rule that made a scheduling decision. */
 export type Rule =
-  /** The queue discipline at this place of its table. */
+  /** The queue discipline with this index in its policy table. */
   | { queue: number }
-  /** The balancer at this place of its table. */
+  /** The load balancer with this index in its policy table. */
   | { balance: number }
-  /** The placement rule at this place of its table. */
+  /** The placement policy with this index in its policy table. */
   | { place: number }
-  /** The slice was over. */
+  /** The time slice expired. */
   | "slice"
-  /** The worker's queue is of the control plane's making: it runs what it was told to run. */
+  /** The worker followed a command of the control plane, which determines its queue. */
   | "order"
-  /** An earlier leader decided, and took its reason along. */
+  /** An earlier leader made the decision, and its reason is no longer available. */
   | "inherited"
   /**
-   * The kube-scheduler's: of the nodes that pass all filters, the one with the largest weighted sum of
-   * scores.
+   * The kube-scheduler chose the node with the largest weighted sum of scores among those that pass
+   * all filters.
    */
   | "kube"
   /**
-   * The batch scheduler's: a node that holds the task's input, else the one with the most free
+   * The batch scheduler chose a node that holds the task's input, or else the one with the most free
    * processors.
    */
   | "batch";
 
-/** What a recommendation comes from. */
+/** The source of an autoscaler's recommendation. */
 export type ScaleBasis = "metric" | "forecast" | "schedule";
 
-/** What keeps an autoscaler from following a recommendation. */
+/** A limit that keeps an autoscaler from following a recommendation. */
 export type ScaleLimit =
-  /** An earlier recommendation within the window. */
+  /** An earlier recommendation within the stabilisation window. */
   | "window"
-  /** The largest change of a period. */
+  /** The scaling policy's maximum change per period. */
   | "policy"
-  /** `min` or `max`. */
+  /** The autoscaler's `min` or `max` number of replicas. */
   | "bounds";
 
 /** Metric of a horizontal autoscaler. */
@@ -5417,7 +5593,9 @@ export interface Scenario {
   batch?: Batch | null;
   /** Comparison with other consensus protocols under the same faults. Default: no comparison. */
   compare?: Compare | null;
-  /** Time lost on each context switch, under a queue discipline that does not set its own. Default 0. */
+  /**
+   * Time lost on each context switch, under a queue discipline that does not set its own. Default 0.
+   */
   context_switch?: Duration;
   /**
    * Consensus protocol of the control plane, with its parameters. Default: 1 control node that never
@@ -5511,7 +5689,9 @@ export interface Scheduled {
 
 /** Policy written as a script in Rhai. */
 export interface Script {
-  /** Values of the parameters that the script declares with `param`. Default: the declared defaults. */
+  /**
+   * Values of the parameters that the script declares with `param`. Default: the declared defaults.
+   */
   params?: Record<string, number>;
   /** Source text, which defines the function of the policy's family. */
   source: string;
@@ -5524,15 +5704,15 @@ export interface Script {
 export type Seq = number;
 
 /**
- * The course of things over time, in buckets of equal width that double when there would be more than
- * 512.
+ * Time series in buckets of equal width. The width doubles whenever there would be more than 512
+ * buckets.
  */
 export interface Series {
   /** The share of all processors in service that was in use in each bucket. */
   busy: number[];
   /** Tasks completed in each bucket. */
   completed: number[];
-  /** How long tasks took. */
+  /** The turnaround times of completed tasks. */
   latency: Latency;
   /** Mean number of running tasks in each bucket. */
   running: number[];
@@ -5542,7 +5722,7 @@ export interface Series {
   width: Seconds;
 }
 
-/** A service: containers alike. */
+/** A service: a set of identical containers. */
 export type ServiceId = number;
 
 /** Kind of workload. */
@@ -5632,9 +5812,13 @@ export interface ServiceSpec {
    * priorities). Default 0.
    */
   priority?: number;
-  /** Readiness probe, which decides whether a container is ready and never restarts it. Default: none. */
+  /**
+   * Readiness probe, which decides whether a container is ready and never restarts it. Default: none.
+   */
   readiness?: Health | null;
-  /** Number of replicas; for a job, the number of completions. A daemon does not take it. Default 1. */
+  /**
+   * Number of replicas; for a job, the number of completions. A daemon does not take it. Default 1.
+   */
   replicas?: number;
   /**
    * Resource requests: the amounts that each container reserves on its node. Default: for each
@@ -5695,52 +5879,52 @@ export type ServiceTime =
 
 /** A service. */
 export interface ServiceView {
-  /** How many of them have completed. */
+  /** The number of completed containers. */
   completed: number;
-  /** How many there are, those that are to end included. */
+  /** The number of existing containers, including those that are being stopped. */
   containers: number;
-  /** What it depends on. */
+  /** The dependencies of the service. */
   depends_on: DependencyView[];
-  /** How many containers it is to have; of a job, how many have to complete. */
+  /** The desired number of containers or, for a job, the required number of completions. */
   desired: number;
-  /** How many of them failed for good. */
+  /** The number of containers that failed permanently. */
   failed: number;
-  /** True for a job that has failed, because too many of its containers did. */
+  /** Whether the service is a job that failed because too many of its containers did. */
   gave_up: boolean;
-  /** Which. */
+  /** The ID of the service. */
   id: ServiceId;
-  /** What its containers are to run. */
+  /** The desired container image. */
   image: string;
-  /** Whether its containers go on for ever. */
+  /** The kind of service, which determines whether its containers run indefinitely. */
   kind: ServiceKind;
-  /** Its name. */
+  /** The name of the service. */
   name: string;
-  /** True once what it depends on was far enough. */
+  /** Whether the service's dependencies have been met, so that it could start. */
   opened: boolean;
-  /** How many of them are ready. */
+  /** The number of ready containers. */
   ready: number;
-  /** How often containers were started again. */
+  /** The number of container restarts. */
   restarts: number;
-  /** How many of them were started. */
+  /** The number of containers that have started. */
   started: number;
   /**
-   * Seconds from the start of the run until all its containers were ready (of a job, completed) for
-   * the first time.
+   * The seconds from the start of the run until all of the service's containers were first ready or,
+   * for a job, completed.
    */
   time_to_ready: number | null;
-  /** How many are of the version that they are to be of. */
+  /** The number of containers that have the desired version. */
   updated: number;
-  /** Which version they are to be of; 0 for that of the scenario. */
+  /** The desired version; 0 is the scenario's initial version. */
   version: number;
-  /** In which wave it starts: 0 when it depends on nothing. */
+  /** The startup wave in dependency order; 0 for a service without dependencies. */
   wave: number;
 }
 
-/** A place where things happen. */
+/** A participant in the simulated system, at which events occur. */
 export type Site =
   /** The client that sends the tasks of one class. */
   | { client: ClassId }
-  /** Where tasks enter the system. */
+  /** The gateway through which tasks enter the system. */
   | "gateway"
   /** A node of the control plane: its copy of the ledger, and its dispatcher while it leads. */
   | { control: ReplicaId }
@@ -5881,53 +6065,53 @@ export interface Source {
   weight?: number | null;
 }
 
-/** A stretch of time that a task ran on a node, or did I/O there: one bar of the Gantt chart. */
+/** An interval in which a task ran or did I/O on a node: one bar of the Gantt chart. */
 export interface Span {
-  /** Which attempt. */
+  /** The attempt number. */
   attempt: number;
-  /** Its class. */
+  /** The class of the task. */
   class: ClassId;
-  /** Until when; `null` while it runs. The end of an I/O is known from its start. */
+  /** The end time, or `null` while the task runs. The end of an I/O is known from its start. */
   end: Seconds | null;
   /**
    * The lane on the node, counted from 0: a node that runs several tasks at once has several. I/O has
    * lanes of its own.
    */
   lane: number;
-  /** Where. */
+  /** The node that the task was on. */
   node: NodeId;
-  /** How it ended. */
+  /** The reason why the span ended. */
   outcome: SpanOutcome;
-  /** From when. */
+  /** The start time. */
   start: Seconds;
-  /** The event that began it. */
+  /** The event that began the span. */
   started: Seq;
-  /** What it did. */
+  /** Whether the task ran or did I/O. */
   stretch: Stretch;
-  /** Which task. */
+  /** The ID of the task. */
   task: TaskId;
 }
 
-/** How a stretch of running ended. */
+/** The reason why a task's span ended. */
 export type SpanOutcome =
-  /** It has not. */
+  /** The span has not ended yet. */
   | "running"
   /** The task was done. */
   | "finished"
-  /** Another took its place or its slice was over. */
+  /** The task was preempted by another, or its time slice ended. */
   | "preempted"
-  /** The task left for an I/O. */
+  /** The task blocked on I/O. */
   | "blocked"
   /** The node was lost or taken out of service. */
   | "lost";
 
-/** What a number of spares buys. */
+/** The predicted availability and price for one number of spares. */
 export interface SpareOption {
-  /** Minutes down a year. */
+  /** The minutes of downtime per year. */
   downtime: number;
   /** The availability in nines. */
   nines: number;
-  /** The price of an hour. */
+  /** The price per hour. */
   price: number;
   /** The number of spares. */
   spares: number;
@@ -5963,7 +6147,9 @@ export interface Spell {
 export interface Spot {
   /** Mean time until a node gets its interruption notice; exponentially distributed. */
   lifetime: Duration;
-  /** Notice period: the node is drained for this long, then removed with whatever still runs on it. */
+  /**
+   * Notice period: the node is drained for this long, then removed with whatever still runs on it.
+   */
   notice: Duration;
 }
 
@@ -5976,7 +6162,9 @@ export interface Spread {
    * ignored. Default: none.
    */
   match_label_keys?: string[];
-  /** Maximum skew: the number of containers by which a domain may exceed the emptiest one. Default 1. */
+  /**
+   * Maximum skew: the number of containers by which a domain may exceed the emptiest one. Default 1.
+   */
   max_skew?: number;
   /**
    * Minimum number of domains; with fewer, the emptiest domain counts as having 0 containers. Default
@@ -6051,7 +6239,7 @@ export type StandbyPolicy =
   /** Lets every unit serve: needs no failover, and the spare capacity shortens the queues. */
   | { active_active: Record<string, never> | null };
 
-/** One figure over many tasks. */
+/** The mean, percentiles and maximum of one measurement over many tasks. */
 export interface Stat {
   max: number;
   mean: number;
@@ -6061,13 +6249,13 @@ export interface Stat {
   p99: number;
 }
 
-/** Whether a node takes a pod. */
+/** The result of filtering a node for a pod. */
 export type Status =
-  /** It does. */
+  /** The node accepts the pod. */
   | "Fits"
-  /** It does not; it might when others are put out. */
+  /** The node rejects the pod, but might accept it after other pods are preempted. */
   | "Unschedulable"
-  /** It does not, whichever pods are evicted. */
+  /** The node rejects the pod, whichever pods are evicted. */
   | "UnschedulableAndUnresolvable";
 
 /** Script step: a time `at` and exactly one action, such as `{at: 12s, crash: w3}`. */
@@ -6288,7 +6476,9 @@ export type Step =
     at: Time;
     split_vote: All;
   }
-  /** Sets all election timers to expire together with the latest one; written `align_timers: all`. */
+  /**
+   * Sets all election timers to expire together with the latest one; written `align_timers: all`.
+   */
   | {
     align_timers: All;
     /** Time of the step. */
@@ -6382,7 +6572,9 @@ export type Step =
     at: Time;
     deliver: number;
   }
-  /** Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried. */
+  /**
+   * Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried.
+   */
   | {
     /** Time of the step. */
     at: Time;
@@ -6454,7 +6646,9 @@ export type Step =
     at: Time;
     cancel: string;
   }
-  /** Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts. */
+  /**
+   * Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
+   */
   | {
     /** Time of the step. */
     at: Time;
@@ -6478,19 +6672,19 @@ export type Step =
     corrupt_results: string;
   };
 
-/** Why a container is to end. */
+/** The reason why a container is ordered to stop. */
 export type StopReason =
-  /** There are more than there are to be. */
+  /** The service has more containers than desired. */
   | "scaled"
-  /** One of another version takes its place. */
+  /** A container of another version replaces this one. */
   | "updated"
-  /** Everything is being stopped. */
+  /** All services are being stopped. */
   | "down"
-  /** Its node is being drained: it is placed again. */
+  /** The container's node is being drained. The container will be rescheduled. */
   | "evicted"
-  /** One of a higher priority takes its place: it is placed again. */
+  /** A container with a higher priority preempts this one, which will be rescheduled. */
   | "preempted"
-  /** Its job has failed. */
+  /** The container's job has failed. */
   | "job_failed";
 
 /** Straggler injection: each task and each backup copy is slowed down at random. */
@@ -6501,11 +6695,11 @@ export interface Stragglers {
   slowdown: number;
 }
 
-/** What a task does for a stretch of time. */
+/** The activity of a task during a span. */
 export type Stretch =
-  /** It runs. */
+  /** The task runs. */
   | "run"
-  /** It does I/O. */
+  /** The task does I/O. */
   | "io";
 
 /** Tasks that a script step submits. */
@@ -6578,37 +6772,37 @@ export interface Submit {
 }
 
 /**
- * Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed
- * value such that at least p percent are no larger; beyond the first 1,024 tasks from a histogram
- * whose buckets are 1/64 of their value wide, so within 1.6 % above it.
+ * Statistics of completed tasks, with times in seconds. Percentiles use the nearest rank: the smallest
+ * observed value such that at least p percent are no larger. Beyond the first 1,024 tasks they come
+ * from a histogram with a relative bucket width of 1/64, so they are at most 1.6 % too high.
  */
 export interface Summary {
-  /** Tasks that had a deadline. */
+  /** The number of completed tasks that had a deadline. */
   due: number;
   /** Jain's fairness index of the slowdowns: 1 when all tasks were slowed down alike. */
   fairness: number;
-  /** Tasks that were done after their deadline. */
+  /** The number of tasks that were completed after their deadline. */
   late: number;
   /**
-   * The largest lateness of those that had a deadline, seconds: completion less deadline, negative
-   * when all were in time. Here and in the tardiness, an open task past its deadline counts as if it
-   * ended now.
+   * The maximum lateness (completion time minus deadline) in seconds, which is negative if all tasks
+   * were on time. In this field and in `mean_tardiness`, an unfinished task past its deadline counts
+   * as if it ended now.
    */
   max_lateness: number;
   /**
-   * Mean over those that had a deadline of how long after it they were done, 0 for those in time;
-   * seconds.
+   * The mean tardiness of tasks with a deadline, in seconds: the time from deadline to completion, or
+   * 0 for a task that was on time.
    */
   mean_tardiness: number;
-  /** From arrival until it first runs. */
+  /** The time from a task's arrival until it first runs. */
   response: Stat;
-  /** Turnaround over work; 1 is best. */
+  /** The turnaround time divided by a task's work; 1 is best. */
   slowdown: Stat;
-  /** How many tasks were completed. */
+  /** The number of completed tasks. */
   tasks: number;
-  /** From arrival until the ledger records it as done. */
+  /** The time from a task's arrival until the ledger records it as completed. */
   turnaround: Stat;
-  /** Turnaround less the time it ran or did I/O. */
+  /** The turnaround time minus the time that a task ran or did I/O. */
   wait: Stat;
   /** Mean turnaround in which each task counts by its weight, seconds. */
   weighted_turnaround: number;
@@ -6626,55 +6820,66 @@ export interface Taint {
 
 /** Effect of a taint on containers that do not tolerate it. */
 export type TaintEffect =
-  /** They are not scheduled on the node. */
+  /** Containers without a toleration are not scheduled on the node. */
   | "no_schedule"
-  /** They prefer other nodes. */
+  /** Containers without a toleration prefer other nodes. */
   | "prefer_no_schedule"
   /**
-   * They are not scheduled on the node. Taints do not change during a run, so no container is evicted
-   * by one.
+   * Containers without a toleration are not scheduled on the node. Taints do not change during a run,
+   * so no container is evicted by one.
    */
   | "no_execute";
 
-/** Where tasks stand, in numbers. `arrived` is the sum of the others. */
+/**
+ * Task counts. `arrived` is the sum of `submitting`, `waiting`, `running`, `completed` and `rejected`.
+ */
 export interface Tally {
-  /** Sent by clients. */
+  /** The number of tasks that clients have sent. */
   arrived: number;
-  /** Recorded as done. */
+  /** The number of tasks recorded as completed. */
   completed: number;
   /** Orders and reports refused because their attempt number was not the current one. */
   fenced: number;
-  /** Times a task was given to another node than the task before it with the same key. */
+  /**
+   * The number of times that a task was assigned to a different node than the previous task with the
+   * same key.
+   */
   moved: number;
-  /** Times a running task was stopped for another, or called back. The end of a slice does not count. */
+  /**
+   * The number of times that a running task was preempted or recalled. The end of a time slice does
+   * not count.
+   */
   preempted: number;
-  /** Not taken in. */
+  /** The number of rejected tasks. */
   rejected: number;
-  /** Times a task had to be given out anew because its node was lost. */
+  /** The number of times that a task was requeued because its node was lost. */
   requeued: number;
-  /** Running. */
+  /** The number of running tasks. */
   running: number;
-  /** On the way to the ledger. */
+  /** The number of tasks that are sent but not yet recorded in the ledger. */
   submitting: number;
-  /** Waiting, in the central queue or a worker's, on the way to a worker, or for an I/O. */
+  /**
+   * The number of tasks that are in the central queue or a worker's queue, in transit to a worker, or
+   * blocked on I/O.
+   */
   waiting: number;
 }
 
-/** Everything known of one task: what the inspector shows. */
+/** The full details of one task, as shown in the web page's inspector. */
 export interface TaskDetail {
-  /** When its I/O is done, while it does one. */
+  /** The time at which the current I/O completes, if the task is blocked. */
   blocked: Seconds | null;
-  /** When the ledger recorded it as done. */
+  /** The time at which the ledger recorded the task as completed. */
   completed: Seconds | null;
-  /** When it was first put to run. */
+  /** The time at which the task first started to run. */
   first_run: Seconds | null;
-  /** Its key, if it has one. */
+  /** The task's routing key, if it has one. */
   key: string | null;
-  /** The node it was last given to. */
+  /** The node to which the task was last assigned. */
   node: NodeId | null;
-  /** Where it stands. */
+  /** The status of the task in the ledger. */
   status: TaskStatus;
-  /** What it is. */
+  /** The basic attributes of the task. */
   task: TaskView;
 }
 
@@ -6716,8 +6921,8 @@ export interface TaskSpec {
    */
   io?: Io | null;
   /**
-   * I/O bursts at given points of the task's work, in their order; they take the place of its source's
-   * `io`. Default: none.
+   * I/O bursts at given points of the task's work, in order. They replace the `io` of its source.
+   * Default: none.
    */
   io_bursts?: IoBurst[];
   /**
@@ -6764,44 +6969,44 @@ export interface TaskSpec {
   work: Duration;
 }
 
-/** Where a task stands in the ledger. */
+/** The status of a task in the ledger. */
 export type TaskStatus =
-  /** Recorded, waiting for a node. */
+  /** The task is recorded and waits for a node. */
   | "waiting"
-  /** Given to a node, waiting there or running. */
+  /** The task is assigned to a node, where it is queued or running. */
   | "assigned"
-  /** Done. */
+  /** The task is completed. */
   | "completed"
-  /** Not taken in. */
+  /** The task was rejected. */
   | "rejected";
 
 /** A task. */
 export interface TaskView {
-  /** When it arrived. */
+  /** The arrival time. */
   arrival: Seconds;
-  /** How many times it was given to a node. */
+  /** The number of times that the task has been assigned to a node. */
   attempt: number;
-  /** Its class. */
+  /** The class of the task. */
   class: ClassId;
-  /** Its deadline; `Infinity` when it has none, which is null in JSON. */
+  /** The deadline, or `Infinity` (null in JSON) if the task has none. */
   deadline: Seconds | null;
-  /** What it needs while it runs: processors, memory, disk. */
+  /** The resources that the task needs while it runs: processors, memory, disk. */
   demand: [number, number, number];
-  /** Which. */
+  /** The ID of the task. */
   id: TaskId;
-  /** Its name. */
+  /** The name of the task. */
   name: string;
-  /** What its whole work is taken for by those who decide. */
+  /** The predicted total work, which the policies use for their decisions. */
   predicted: Seconds;
-  /** The smaller number goes first. */
+  /** The priority of the task. A smaller number goes first. */
   priority: number;
-  /** What is left of it. */
+  /** The work that remains to be done. */
   remaining: Seconds;
-  /** How long it has been where it is: waiting in this queue, or running since it was last put to run. */
+  /** The time at which the task entered this queue or, if it is running, last started to run. */
   since: Seconds;
-  /** Its tenant. */
+  /** The tenant that owns the task. */
   tenant: TenantId;
-  /** Its whole work. */
+  /** The total work of the task. */
   work: Seconds;
 }
 
@@ -6814,41 +7019,44 @@ export type TenantId = number;
  */
 export type Term = number;
 
-/** Which of several nodes with the highest score is chosen. */
+/** The rule for breaking a tie between nodes with the highest score. */
 export type Tie =
-  /** The one that came first. */
+  /** The first of the tied nodes. */
   | "First"
   /**
-   * Each with the same chance, as upstream does by reservoir sampling; one draw of a stream with this
-   * seed.
+   * A uniformly random node, chosen with one draw from a seeded stream. Kubernetes gets the same
+   * distribution by reservoir sampling.
    */
   | {
     Random: {
-      /** Of the stream. */
+      /** The seed of the random stream. */
       seed: number;
     };
   };
 
 /** The timers of a replica. */
 export type Timer =
-  /** No leader was heard: campaign. */
+  /** The election timeout, after which a replica that has heard no leader campaigns. */
   | "election"
-  /** A leader makes itself heard. */
+  /** The interval at which a leader sends heartbeats. */
   | "heartbeat"
-  /** A leader looks whom it heard of. */
+  /** The interval at which a leader checks that it has heard from a quorum. */
   | "check_quorum"
-  /** The leader was not heard for the shortest election timeout: votes may be given again. */
+  /**
+   * The minimum election timeout since the leader was last heard, after which votes may be granted
+   * again.
+   */
   | "stickiness"
-  /** What this round of heartbeats was good for ends. */
+  /** The expiry of the lease from the heartbeat round with this number. */
   | { lease: number }
-  /** A transfer took too long. */
+  /** The timeout of a leadership transfer. */
   | "transfer";
 
-/** A timer that is set. How far it is: (now − set) / (due − set). */
+/** A running timer. Its progress is (now − set) / (due − set). */
 export interface TimerView {
-  /** When it is due. */
+  /** The time at which the timer fires. */
   due: Seconds;
-  /** When it was set. */
+  /** The time at which the timer was set. */
   set: Seconds;
 }
 
@@ -6856,7 +7064,9 @@ export interface TimerView {
 export interface Toleration {
   /** Taint effect to match. Default: every effect. */
   effect?: TaintEffect | null;
-  /** Taint key to match; an empty key with the operator `exists` matches every taint. Default: empty. */
+  /**
+   * Taint key to match; an empty key with the operator `exists` matches every taint. Default: empty.
+   */
   key?: string;
   /** Operator that compares the taint's value. Default `equal`. */
   operator?: TolerationOperator;
@@ -6871,38 +7081,40 @@ export type TolerationOperator =
   /** Matches a taint with any value. */
   | "exists";
 
-/** An event, with what was compared for its decision. */
+/** An event, with the candidates that were compared for its decision. */
 export interface TraceEvent {
-  /** When. */
+  /** The simulated time of the event. */
   at: Seconds;
-  /** What was compared, the chosen first; at most 8 of them. */
+  /**
+   * The compared candidates, the chosen one first; at most 8 of them.
+   */
   candidates?: Candidate[];
-  /** The event that led to it; `null` for what comes from outside. */
+  /** The event that caused this one, or `null` if it comes from outside the system. */
   cause: Seq | null;
-  /** What. */
+  /** The event's type and details. */
   kind: EventKind;
-  /** Its number in the trace. */
+  /** The event's sequence number in the trace. */
   seq: Seq;
-  /** Where. */
+  /** The site at which the event occurred. */
   site: Site;
 }
 
-/** What a transfer of leadership has come to. */
+/** A stage of a leadership transfer. */
 export type TransferStep =
-  /** New proposals wait until the target has the whole log. */
+  /** The target is being sent the rest of the log. New proposals are refused meanwhile. */
   | "catching_up"
-  /** The target has it and was told to campaign. */
+  /** The target has the whole log and was asked to campaign. */
   | "timeout_now_sent"
   /** The target campaigns. */
   | "timeout_now_taken"
-  /** It took too long: the leader goes on. */
+  /** The transfer took too long, so the leader resumes normal operation. */
   | "timed_out"
   /** The target cannot lead. */
   | "refused";
 
-/** Lines over the whole run, in buckets of equal width. */
+/** Time series over the whole run, in buckets of equal width. */
 export interface Trend {
-  /** By line, then by bucket. */
+  /** The values, indexed by series and then by bucket. */
   lines: number[][];
   /** The width of a bucket. */
   width: Seconds;
@@ -6910,21 +7122,27 @@ export interface Trend {
 
 /** The tasks that have arrived and not ended. */
 export interface Unfinished {
-  /** The longest that the scenario's timeouts and delays can keep a task waiting for no reason. */
+  /** The longest wait that the scenario's timeouts and delays alone can explain. */
   bound: Seconds;
-  /** True when liveness is violated. */
+  /** Whether liveness is violated. */
   broken: boolean;
-  /** The main reason. */
+  /** The main reason why the tasks are unfinished. */
   cause: Cause;
-  /** All of this in English. */
+  /** An English sentence that summarises the other fields. */
   sentence: string;
-  /** Since when the first is stuck; when none is, the arrival of the oldest. */
+  /**
+   * The time at which the first task became stuck or, if none is stuck, the arrival time of the oldest
+   * task.
+   */
   since: Seconds;
-  /** How many of them are stuck; 0 when all are being worked on or wait their turn. */
+  /** The number of stuck tasks, or 0 if all tasks are running or waiting their turn. */
   stuck: number;
   /** The name of the worker or the service that the cause is about, or empty. */
   subject: string;
-  /** How many there are, without the periodic jobs that are released as the run ends; so it may be 0. */
+  /**
+   * The number of unfinished tasks. It excludes periodic jobs that are released as the run ends, so it
+   * may be 0.
+   */
   tasks: number;
 }
 
@@ -6942,7 +7160,9 @@ export type Unsatisfied =
   /** The container is scheduled, preferring the nodes that minimise the skew. */
   | "schedule_anyway";
 
-/** Rolling update strategy. To recreate all containers at once, set `surge: 0` and `unavailable: 100%`. */
+/**
+ * Rolling update strategy. To recreate all containers at once, set `surge: 0` and `unavailable: 100%`.
+ */
 export interface UpdateStrategy {
   /**
    * Maximum surge: the containers allowed above `replicas` during an update; a percentage is rounded
@@ -6956,112 +7176,121 @@ export interface UpdateStrategy {
   unavailable?: Portion;
 }
 
-/** How a candidate fared. */
+/** The outcome of a decision for one candidate. */
 export type Verdict =
-  /** It was chosen. */
+  /** The candidate was chosen. */
   | "chosen"
-  /** It could have been chosen, and another was. */
+  /** The candidate was eligible, but another was chosen. */
   | "passed"
-  /** It was ruled out: the node is believed to be down or was removed. */
+  /** Ruled out: the node is believed to be down or was removed. */
   | "down"
-  /** It was ruled out: the task needs more than is free there. */
+  /** Ruled out: the task needs more resources than are free on the node. */
   | "no_room"
-  /** It was ruled out: the task needs more than the node has in all. */
+  /** Ruled out: the task needs more than the node's total capacity. */
   | "too_small"
-  /** It was ruled out: the node is being drained. */
+  /** Ruled out: the node is being drained. */
   | "cordoned"
-  /** It was ruled out: the node has a taint that the container does not tolerate. */
+  /** Ruled out: the node has a taint that the container does not tolerate. */
   | "tainted"
-  /** It was ruled out: the node's labels are not what the container asks for. */
+  /** Ruled out: the node's labels do not match the container's requirements. */
   | "unmatched"
-  /** It was ruled out: no container that it wants to be near is there. */
+  /** Ruled out by affinity: no container that this one must be near is present. */
   | "apart"
-  /** It was ruled out: a container that it must not be near is there. */
+  /** Ruled out by anti-affinity: a container that this one must not be near is present. */
   | "too_close"
-  /** It was ruled out: there would be too many alike in one place. */
+  /** Ruled out by topology spread: one domain would hold too many matching containers. */
   | "skewed"
-  /** The bound of a search that is reached: no plan is better. */
+  /** The search reached its bound, so no plan is better. */
   | "proved"
-  /** The bound of a search that gave up before it was reached, or ruled out: a better plan may exist. */
+  /**
+   * The search gave up before it reached its bound or ruled the bound out, so a better plan may exist.
+   */
   | "unproved"
-  /** It was ruled out: the node is ejected, a spare, of another layer, or has a copy of the task. */
+  /**
+   * Ruled out: the node is ejected, is a spare, belongs to another layer, or has a copy of the task.
+   */
   | "excluded";
 
-/** One moment of a run. */
+/** A snapshot of a run at one point in time. */
 export interface View {
-  /** The balancer in force, with its place in the table. */
+  /** The active load balancing policy. */
   balance_policy: PolicyView;
-  /** When a task is bound to a node. */
+  /** The point at which a task is bound to a node: early or late. */
   binding: Binding;
   /** The first safety violation, if there was one. */
   broken: Violation | null;
-  /** The event that tells of it. */
+  /** The event that reported the first safety violation. */
   broken_at: Seq | null;
   /** The central queue; always empty with early binding. */
   central: QueueView;
-  /** The classes of tasks, by their ids. */
+  /** The task classes, indexed by ID. */
   classes: ClassView[];
-  /** All containers, in numbers. */
+  /** The container counts across all services. */
   container_tally: ContainerTally;
   /** The containers, oldest first. */
   containers: ContainerView[];
-  /** The nodes of a replicated control plane, by their ids; none with the control plane `none`. */
+  /** The nodes of a replicated control plane, indexed by ID. Empty with the control plane `none`. */
   control: ControlView[];
-  /** What has become of the replicated control plane, in numbers. */
+  /** The counters of the replicated control plane. */
   control_tally: ControlTally;
-  /** Ways that are cut: from one site to another. */
+  /** The directed network links that are cut, as pairs of source and destination. */
   cuts: [Site, Site][];
-  /** Who leads, as far as the gateway knows; `null` with the control plane `none`. */
+  /**
+   * The control node that the gateway believes to be the leader; `null` with the control plane `none`.
+   */
   gateway_leader: ReplicaId | null;
-  /** Messages on their way, oldest first, at most four times 64 of them. */
+  /** The messages in flight, oldest first, at most four times 64 of them. */
   messages: MessageView[];
-  /** Figures so far. */
+  /** The metrics of the run so far. */
   metrics: Metrics;
-  /** The number the next event will have: how much has happened. */
+  /** The sequence number of the next event, which is the number of events so far. */
   next: Seq;
-  /** Which moment. */
+  /** The simulated time of the snapshot. */
   now: Seconds;
-  /** True when nothing is left to happen. */
+  /** Whether the run is over, with nothing left to happen. */
   over: boolean;
-  /** The placement rule in force, with its place in the table. */
+  /** The active placement policy. */
   place_policy: PolicyView;
-  /** The predictor in force, with its place in the table. */
+  /** The active predictor of task durations. */
   predict_policy: PolicyView;
   /** Containers that keep nodes from being drained. */
   protected: ProtectedView[];
   /** The protocol of the control plane; `null` with the control plane `none`. */
   protocol: ProtocolView | null;
-  /** The queue discipline in force, with its place in the table. */
+  /** The active queue discipline. */
   queue_policy: PolicyView;
-  /** The services, by their ids. */
+  /** The services, indexed by ID. */
   services: ServiceView[];
-  /** Where tasks stand. */
+  /** The task counts by state. */
   tally: Tally;
-  /** When the run ends; `Infinity` when the scenario sets no end. */
+  /** The end time of the run, or `Infinity` if the scenario sets none. */
   until: Seconds;
-  /** The workers, by their ids; removed ones stay. */
+  /** The workers, indexed by ID, including removed ones. */
   workers: WorkerView[];
 }
 
 /** A safety violation, and where it was detected. */
 export interface Violation {
-  /** The entry that it is about; 0 when it is about none. */
+  /** The index of the affected log entry; 0 if no entry is involved. */
   index: Index;
   /** The violated invariant. */
   invariant: Invariant;
-  /** The replica whose step broke it. */
+  /** The replica whose step violated the invariant. */
   replica: ReplicaId;
-  /** Its term then. */
+  /** The replica's term at the time of the violation. */
   term: Term;
 }
 
 /** The rule by which a vote was granted or refused. */
 export type VoteRule =
-  /** Granted: no other candidate has the vote, and the candidate's log is as up to date. */
+  /**
+   * Granted: no other candidate has the vote, and the candidate's log is at least as up to date as the
+   * voter's.
+   */
   | "first_come"
   /** Granted: this candidate has the vote already. */
   | "same_candidate"
-  /** Granted: it could win (a pre-vote). */
+  /** Granted: the candidate of a pre-vote could win the election. */
   | "could_win"
   /** Refused: the candidate's term is over. */
   | "stale_term"
@@ -7074,15 +7303,15 @@ export type VoteRule =
 
 /** The votes of a campaign. */
 export interface Votes {
-  /** Who granted it, the candidate itself too. */
+  /** The voters that granted their vote, including the candidate. */
   granted: ReplicaSet;
   /** Voters that have not answered. */
   pending: ReplicaSet;
-  /** Who refused. */
+  /** The voters that refused. */
   refused: ReplicaSet;
 }
 
-/** The reason of a decision. */
+/** The reason for a decision. */
 export type VrWhy =
   /** {node} is the primary of view {view}, with the best log of {quorum} */
   | { quorum: ReplicaSet; view: number; why: "leads" }
@@ -7115,21 +7344,20 @@ export interface Way {
   to: string;
 }
 
-/** What a candidate was. */
+/** The identity of a candidate. */
 export type Who =
   | { task: TaskId }
   | { node: NodeId }
   | { container: ContainerId }
   /**
-   * No candidate but the bound of a search: what no plan is better than. The score of what was chosen
-   * is then that of the plan which it is part of, and the difference is how far the plan may be from
-   * the best.
+   * A pseudo-candidate for the bound of a search, which no plan can beat. The chosen candidate's score
+   * is then the score of the plan that contains it, and the difference is the optimality gap.
    */
   | "bound";
 
-/** The reason of a decision. */
+/** The reason for a scheduling decision. */
 export interface Why {
-  /** How many candidates there were in all; the trace keeps at most 8 of them. */
+  /** The total number of candidates. The trace keeps at most 8 of them. */
   among: number;
   /** The rule that decided. */
   rule: Rule;
@@ -7137,60 +7365,62 @@ export interface Why {
 
 /** A worker node. */
 export interface WorkerView {
-  /** What it has: processors, memory, disk. */
+  /** The worker's total resources: processors, memory, disk. */
   capacity: [number, number, number];
-  /** True while it is drained, or was, and gets nothing. */
+  /** Whether the worker is being drained or has been, and so gets no new work. */
   cordoned: boolean;
-  /** Tasks it finished. */
+  /** The number of tasks that the worker has finished. */
   finished: number;
-  /** How it is. */
+  /** The actual health of the worker. */
   health: NodeHealth;
-  /** Which. */
+  /** The ID of the worker. */
   id: NodeId;
-  /** Who leads the control plane, as far as it knows; `null` with the control plane `none`. */
+  /**
+   * The control node that the worker believes to be the leader; `null` with the control plane `none`.
+   */
   leader: ReplicaId | null;
-  /** Its name. */
+  /** The name of the worker. */
   name: string;
-  /** The speed it was made with. */
+  /** The speed with which the worker was created. */
   nominal_speed: number;
   /**
-   * The part of its speed at which each task runs: less than 1 when more tasks share its processors
-   * than it has.
+   * The fraction of `speed` at which each task runs. It is below 1 when the worker shares its
+   * processors among more tasks than it has processors.
    */
   part: number;
-  /** What an hour of it costs. */
+  /** The price of the worker per hour. */
   price: number;
-  /** What waits here. */
+  /** The worker's local queue. */
   queue: QueueView;
-  /** Where it is. */
+  /** The region of the worker. */
   region: RegionId;
   /** The region's name; empty when the scenario has none. */
   region_name: string;
-  /** Results on its disk, in a scenario with `disks.results`. */
+  /** The number of task results on the worker's disk, in a scenario with `disks.results`. */
   results: number;
-  /** How many of them are corrupted. */
+  /** The number of results on the worker's disk that are corrupted. */
   results_corrupted: number;
-  /** What runs. */
+  /** The running tasks. */
   running: TaskView[];
-  /** Its speed now; 1 does one second of work in one second. */
+  /** The current speed. At speed 1, the worker does one second of work per second. */
   speed: number;
-  /** True when the detector believes it is down, whether it is or not. */
+  /** Whether the failure detector believes, rightly or wrongly, that the worker is down. */
   suspected: boolean;
-  /** What keeps containers away from it, `key=value` each. */
+  /** The taints that keep containers off the worker, each as `key=value`. */
   taints: string[];
-  /** The highest term it has heard of: it refuses orders of earlier ones. */
+  /** The highest term that the worker has seen. It refuses orders from earlier terms. */
   term: number;
-  /** Reports that no leader has acknowledged yet. */
+  /** The number of the worker's reports that no leader has acknowledged yet. */
   unacknowledged: number;
-  /** What running tasks hold of it. */
+  /** The part of `capacity` that running tasks hold. */
   used: [number, number, number];
-  /** The share of its time, since it joined, that it was busy: processors in use over processors. */
+  /** The mean fraction of the worker's processors that were in use since it joined. */
   utilisation: number;
-  /** Relative share of the tasks it should get. */
+  /** The relative share of the tasks that the worker should get. */
   weight: number;
 }
 
-/** The reason of a decision. */
+/** The reason for a decision. */
 export type ZabWhy =
   /** {node} looks for a leader and votes for itself, with zxid {zxid} */
   | { epoch: Term; why: "looks"; zxid: Zxid }
@@ -7221,10 +7451,10 @@ export type ZabWhy =
   /** {node} replaces its history up to entry {index} by a snapshot */
   | { index: Index; why: "compacted" };
 
-/** The name of a transaction. */
+/** A ZooKeeper transaction ID. */
 export interface Zxid {
-  /** Its number in that epoch, from 1. */
+  /** The transaction's number within its epoch, counted from 1. */
   counter: number;
-  /** The epoch in which it was proposed. */
+  /** The epoch in which the transaction was proposed. */
   epoch: Term;
 }
