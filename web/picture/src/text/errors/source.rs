@@ -43,7 +43,7 @@ const SKIPPED_PATHS: [&str; 27] = [
 /// Literals that need no translation: wrappers around names and messages, Kubernetes and Rhai
 /// syntax, and fragments of summaries.
 const SKIPPED_TEXTS: [&str; 19] = [
-    "fn {head} {{ {body} }}",
+    "fn {signature} {{ {body} }}",
     "key(task, now)",
     "pick(task, nodes)",
     "score(task, node)",
@@ -63,8 +63,9 @@ const SKIPPED_TEXTS: [&str; 19] = [
     "on {}",
     "{name} (built)",
 ];
-/// Functions and macros whose messages report bugs in the program and are not translated.
-const PANICS: [&str; 8] = [
+/// Attributes, functions and macros whose messages are for programmers and are not translated.
+const UNTRANSLATED_CALLS: [&str; 9] = [
+    "[allow",
     "expect",
     "panic!",
     "assert!",
@@ -79,7 +80,7 @@ const PANICS: [&str; 8] = [
 fn string_literals(source: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
     let mut found = Vec::new();
-    // One entry per open parenthesis: whether it belongs to a call in `PANICS`.
+    // One entry per open parenthesis: whether it belongs to a call in `UNTRANSLATED_CALLS`.
     let mut open_parens = Vec::new();
     let mut at = 0;
     while let Some(ch) = source[at..].chars().next() {
@@ -99,7 +100,8 @@ fn string_literals(source: &str) -> Vec<String> {
                 length
             }
             '(' => {
-                open_parens.push(PANICS.iter().any(|name| source[..at].ends_with(name)));
+                open_parens
+                    .push(UNTRANSLATED_CALLS.iter().any(|name| source[..at].ends_with(name)));
                 1
             }
             ')' => {
