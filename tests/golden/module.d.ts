@@ -4,122 +4,130 @@
 
 
 /**
- * A run of a scenario: it goes forward and back, takes input, and branches. The same scenario, seed and inputs give the
- * same events everywhere, to the last bit.
+ * A run of a scenario: it goes forward and back, takes input, and branches. The same scenario,
+ * seed and inputs give the same events everywhere, to the last bit.
  *
  * Times are seconds since the start of the run. Events have numbers, counted from 0.
  */
 export class Session {
     free(): void;
     /**
-     * Does something, such as `"crash: w1"` or `{ crash: "leader" }`, at the next microsecond. In the past of a branch this
-     * opens a new branch and goes there.
+     * Applies an input, such as `"crash: w1"` or `{ crash: "leader" }`, at the next microsecond.
+     * Acting in the past creates a new branch and switches to it.
      *
-     * Returns the events that came of it at once.
+     * Returns the events that the input caused immediately.
      *
-     * @throws {ScenarioError} It is not as inputs are.
-     * @throws {RejectedError} It cannot be done now; nothing has changed.
+     * @throws {ScenarioError} The input is malformed.
+     * @throws {RejectedError} The input cannot be applied now; nothing has changed.
      * @param what - what to do
      */
     act(what: string | Input): TraceEvent[];
     /**
-     * All branches, oldest first; 16 at most.
+     * Returns all branches, oldest first. There are at most 16.
      */
     branches(): Branch[];
     /**
-     * Opens a branch at this moment, goes there, and returns its number.
+     * Creates a branch at the current time, switches to it, and returns its number.
      */
     fork(): number;
     /**
-     * How the kube-scheduler's rules came to place something where they did, by the event that told so; `undefined` for
-     * other events.
+     * Returns how the kube-scheduler's rules reached the placement that `event` reports, or
+     * `undefined` for other events.
      * @param event - the event's number
      */
     funnel(event: Seq): FunnelView | undefined;
     /**
-     * What was done by hand in this branch, in order.
+     * Returns this branch's manual inputs, in order.
      */
     inputs(): Step[];
     /**
-     * The text of a link to this moment with all branches: what stands after `#` in the playground's address.
+     * Returns a link to the current time with all branches, as the part after `#` in the
+     * playground's URL.
      */
     link(): string;
     /**
-     * A run at the start of a scenario; with a link, where the link left it.
+     * Creates a session at the start of a scenario, or at the position recorded in a link.
      *
-     * @throws {ScenarioError} The first thing that is wrong with the scenario.
-     * @throws {LinkError} The link cannot be followed.
+     * @throws {ScenarioError} The first problem in the scenario.
+     * @throws {LinkError} The link cannot be opened.
      * @param scenario - a built-in scenario's name, YAML or JSON, an object, or a link
      * @param given - what of it is replaced
      */
     constructor(scenario: ScenarioSource, given?: Options);
     /**
-     * Figures and claims as of now.
+     * Returns the metrics and expectations as of now.
      */
     report(): Outcome;
     /**
      * Goes to the end of the run. A run without an end stops at the limit.
      *
-     * Returns what came of it: figures, workers, the scenario's claims, and whether it is over.
+     * Returns the metrics, the workers, the scenario's expectations, and whether the run has
+     * ended.
      * @param limits - how far to go at most
      */
     run(limits?: Limits): Outcome;
     /**
-     * The scenario with everything done by hand in this branch written into its script: a new session of it is the same run.
+     * Returns the scenario with this branch's manual inputs added to its script, so that a new
+     * session reproduces the run.
      */
     scenario(): Scenario;
     /**
-     * Goes to a moment, forward or back: afterwards everything due until and at that moment has happened.
+     * Seeks forward or back to the time `to`. Afterwards every event due at or before that time
+     * has happened.
      *
-     * Returns true when it arrived, and false when a limit was met first.
+     * Returns true if the time was reached, and false if a limit was hit first.
      * @param to - the moment
      * @param limits - how far to go at most
      */
     seek(to: Time, limits?: Limits): boolean;
     /**
-     * The bars of the Gantt chart of this branch, in the order of their start, its known future included.
+     * Returns the bars of this branch's Gantt chart, ordered by start time, including those
+     * already simulated beyond `now`.
      */
     spans(): Span[];
     /**
-     * Goes back to just before the last event that happened, and those that happened together with it.
+     * Rewinds to just before the last event and any that happened in the same step.
      *
-     * Returns the events that have not happened yet now; none at the start.
+     * Returns the events that were undone, or an empty array at the start.
      */
     stepBack(): TraceEvent[];
     /**
-     * Goes on to the next event. Several that follow from each other at once happen together.
+     * Advances to the next event. Events that immediately cause one another happen in the same
+     * step.
      *
-     * Returns the events that happened; none when nothing is left.
+     * Returns the events that happened, or an empty array if none are left.
      */
     step(): TraceEvent[];
     /**
-     * Goes to another branch, to the same moment if that is known there, else as far as it is known. False when there is no
-     * such branch.
+     * Switches to `branch`, at the current time or, if earlier, at the end of its simulated part.
+     * Returns false if there is no such branch.
      * @param branch - its number
      */
     switchTo(branch: number): boolean;
     /**
-     * Everything known of a task; `undefined` when there is none of this number, or it ended long ago.
+     * Returns the details of a task, or `undefined` if it does not exist or ended long ago.
      * @param id - which
      */
     task(id: TaskId): TaskDetail | undefined;
     /**
-     * What has happened in this branch until now, oldest first. Of long runs the newest 200,000 events are kept.
+     * Returns this branch's events up to now, oldest first. Long runs retain the newest 200,000
+     * events.
      * @param since - the number of the first event wanted
      */
     trace(since?: number): TraceEvent[];
     /**
-     * The present moment as a reader sees it: who leads, what runs and waits where, messages on their way, figures.
+     * Returns the current state: the leader, the running and waiting tasks, the messages in
+     * flight, and the metrics.
      */
     view(): View;
     /**
-     * Why an event happened: the thread of causes back to the workload, to an input, or to the start; `undefined` when the
-     * event is not known.
+     * Returns an event's chain of causes back to the workload, an input or the start, or
+     * `undefined` if the event is unknown.
      * @param event - the event's number
      */
     why(event: Seq): Chain | undefined;
     /**
-     * The same as YAML, as people write it.
+     * Returns the result of `scenario()` as human-readable YAML.
      */
     yaml(): string;
     /**
@@ -127,11 +135,12 @@ export class Session {
      */
     readonly branch: number;
     /**
-     * For a link to a run that comes to something else with this version: how far it is the same.
+     * A message about where the run diverges, if it was opened from a link and differs in this
+     * version.
      */
     readonly departure: string | undefined;
     /**
-     * How many events have happened: the number of the next one.
+     * The number of events so far, which is also the sequence number of the next one.
      */
     readonly events: number;
     /**
@@ -139,15 +148,15 @@ export class Session {
      */
     readonly fingerprint: string;
     /**
-     * True when nothing is left to happen.
+     * Whether the run has no further events.
      */
     readonly isOver: boolean;
     /**
-     * How far this branch has been simulated; never before `now`.
+     * The time up to which this branch has been simulated, which is never before `now`.
      */
     readonly knownUntil: number;
     /**
-     * The present moment.
+     * The current simulated time, in seconds.
      */
     readonly now: number;
     /**
@@ -155,14 +164,14 @@ export class Session {
      */
     readonly scriptError: string | undefined;
     /**
-     * When the run ends; `Infinity` when the scenario sets no end.
+     * The time at which the run ends, or `Infinity` if the scenario sets no end.
      */
     readonly until: number;
 }
 
 /**
- * Breaks the simulation on purpose, so that a page can be tested that has to show it: throws a `BrokenError`, and so does
- * everything that is called afterwards.
+ * Triggers a panic, to test a page's error handling. Throws a `BrokenError`, as do later calls to
+ * the simulation.
  */
 export function breakOnPurpose(): void;
 
@@ -175,54 +184,57 @@ export function breakOnPurpose(): void;
 export function gradeClass(given: ClassOptions): ClassReport;
 
 /**
- * Makes a sheet with other numbers of the same difficulty for each student, and its worked answers.
+ * Generates a sheet and worked answers for each student, with different numbers of the same
+ * difficulty.
  *
- * @throws {TypeError} What is wrong with the table or the options.
+ * @throws {TypeError} The table or the options are invalid.
  * @param given - the table of jobs, the policies, the students
  */
 export function homework(given: HomeworkOptions): HomeworkPages;
 
 /**
- * Every policy with its parameters and its source.
+ * Returns every policy with its parameters and its source in the literature.
  */
 export function policies(): Families;
 
 /**
- * Runs a scenario to its end and keeps nothing of its past: several times as fast as a session, for sweeps.
+ * Runs a scenario to its end without keeping its history. This is several times as fast as a
+ * session, and suits sweeps.
  *
- * Returns what came of it: figures, workers, the scenario's claims, and whether it is over.
+ * Returns the metrics, the workers, the scenario's expectations, and whether the run has ended.
  *
- * @throws {ScenarioError} The first thing that is wrong with the scenario.
+ * @throws {ScenarioError} The first problem in the scenario.
  * @param scenario - a built-in scenario's name, YAML or JSON, an object, or a link
  * @param given - what of it is replaced, and how far to go at most
  */
 export function run(scenario: ScenarioSource, given?: Options & Limits): Outcome;
 
 /**
- * Reads a scenario and checks it.
+ * Parses and validates a scenario.
  *
- * Returns it as an object, with everything that it leaves open filled in.
+ * Returns the scenario as an object, with all defaults filled in.
  *
- * @throws {ScenarioError} The first thing that is wrong with it.
+ * @throws {ScenarioError} The first problem in the scenario.
  * @param source - a built-in scenario's name, YAML or JSON, an object, or a link
  * @param given - what of it is replaced
  */
 export function scenario(source: ScenarioSource, given?: Options): Scenario;
 
 /**
- * The scenarios that come with the program, in the order in which the playground shows them.
+ * Returns the built-in scenarios, in the order in which the playground lists them.
  */
 export function scenarios(): BuiltinScenario[];
 
 /**
- * Solves textbook exercises: one answer for each case, in their order. A case that cannot be solved is answered by
- * `{ error: { path, message } }`, and the others are solved all the same.
+ * Solves textbook exercises, and returns one answer per case, in order. A case that cannot be
+ * solved yields `{ error: { path, message } }` and does not affect the others.
  * @param exercise - its kind and its cases
  */
 export function solve(exercise: Exercise): Answer[];
 
 /**
- * The version of the simulation, such as `0.1.0`. Runs of one version are the same everywhere, to the last bit.
+ * Returns the simulator's version, such as `0.1.0`. Runs of one version are bit-identical on every
+ * platform.
  */
 export function version(): string;
 

@@ -91,7 +91,7 @@ fn every_iframe_parameter_is_documented() {
     let embed = source("../web/picture/src/embed.rs");
     let (parser_source, _) =
         embed.split_once("pub fn open").expect("it is read before it is opened");
-    let parameters: BTreeSet<_> = ["value(\"", "is(\"", "one_of(\""]
+    let parameters: BTreeSet<_> = ["value(\"", "flag(\"", "one_of(\""]
         .into_iter()
         .flat_map(|call| quoted(parser_source, call))
         .collect();
@@ -122,6 +122,8 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
     ]
     .map(source)
     .concat();
+    // A long pair is formatted over several lines.
+    let compact_sources: String = sources.split_whitespace().collect();
     let events = quoted(&sources, "(\"event\", \"")
         .union(&quoted(&sources, "event: \""))
         .copied()
@@ -144,7 +146,7 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
             let (_, fields) =
                 message.split_once(&format!("\"{event}\", ")).expect("a message has fields");
             for field in fields.trim_end_matches('}').split(", ") {
-                let is_sent = sources.contains(&format!("(\"{field}\","))
+                let is_sent = compact_sources.contains(&format!("(\"{field}\","))
                     || [":", " }"].iter().any(|end| sources.contains(&format!(" {field}{end}")));
                 assert!(is_sent, "{folder}: {event} has no {field}");
             }
