@@ -29,7 +29,7 @@ const CHECKSUMS: &str = "import hashlib, pathlib, sys
 lines = [f'{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\\n' for path in map(pathlib.Path, sys.argv[1:])]
 pathlib.Path('SHA256SUMS').write_bytes(''.join(lines).encode())";
 
-/// What to make, and of what.
+/// The options that choose the files of a release and their sources.
 #[derive(Args)]
 pub struct Options {
     /// A site that is already built [default: build it]
