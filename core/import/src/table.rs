@@ -59,6 +59,10 @@ pub use {
 #[doc(hidden)]
 pub const EXPORT_MAX: usize = 4_000_000;
 
+/// The start of the line above each sheet, when a workbook with several sheets is converted to one
+/// text. The sheet's name follows it.
+pub const SHEET_MARKER: &str = "# Sheet: ";
+
 /// The tasks read from a table.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Table {

@@ -55,16 +55,21 @@ impl UnpackBudget {
     }
 }
 
+/// Returns whether a file that begins with `head` is in the zip format, as office documents are
+/// too. The second signature is that of an empty archive.
+pub fn is_zip(head: &[u8]) -> bool {
+    head.starts_with(b"PK\x03\x04") || head.starts_with(b"PK\x05\x06")
+}
+
 /// Returns whether `bytes` are a zip archive other than an office document.
 pub fn is_archive(bytes: &[u8]) -> bool {
-    (bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06"))
-        && office_part(bytes).is_none()
+    is_zip(bytes) && office_part(bytes).is_none()
 }
 
 /// Returns the name of the zip entry that identifies `bytes` as an office document, if any.
 pub(crate) fn office_part(bytes: &[u8]) -> Option<&'static str> {
-    let is_zip = bytes.starts_with(b"PK") && bytes.len() <= ARCHIVE_MAX;
-    let archive = ZipArchive::new(Cursor::new(is_zip.then_some(bytes)?)).ok()?;
+    let can_open = is_zip(bytes) && bytes.len() <= ARCHIVE_MAX;
+    let archive = ZipArchive::new(Cursor::new(can_open.then_some(bytes)?)).ok()?;
     let parts = ["xl/workbook.xml", "[Content_Types].xml", "META-INF/manifest.xml"];
     parts.into_iter().find(|part| archive.index_for_name(part).is_some())
 }

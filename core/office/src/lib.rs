@@ -11,7 +11,7 @@ mod workbook;
 use anyhow::{Result, ensure};
 use switchyard_import::decode_text;
 
-pub use archive::{ARCHIVE_MAX, UnpackBudget, is_archive, unpack};
+pub use archive::{ARCHIVE_MAX, UnpackBudget, is_archive, is_zip, unpack};
 pub use download::{Author, StudentFiles, by_student, submissions_csv};
 pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
 pub use table::{TableContent, WorkbookTable, read_table};

@@ -58,7 +58,7 @@ pub struct WorkbookTable {
 pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<WorkbookTable>> {
     if archive::office_part(bytes) != Some("xl/workbook.xml") {
         // A download that was cut off lacks the directory at the archive's end.
-        if bytes.starts_with(b"PK\x03\x04")
+        if archive::is_zip(bytes)
             && bytes.windows(SHEET_FOLDER.len()).any(|part| part == SHEET_FOLDER)
         {
             zip::ZipArchive::new(Cursor::new(bytes)).context("the workbook is damaged")?;

@@ -4,11 +4,9 @@ use super::{TEXT_MAX, UnpackBudget, archive};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use calamine::{Data, ExcelDateTime, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
+use switchyard_import::table::SHEET_MARKER;
 
 const MILLIS_PER_DAY: f64 = 86_400_000.0;
-/// The start of the line above a sheet. The reader of classes, in the crate `playground`, splits
-/// the text at these lines.
-const SHEET_MARKER: &str = "# Sheet: ";
 
 /// A visible sheet of a workbook.
 pub struct Sheet {

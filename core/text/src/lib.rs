@@ -177,6 +177,16 @@ pub fn is_wide(ch: char) -> bool {
     ch >= '\u{2e80}'
 }
 
+/// Converts a full-width character, as typed on Chinese and Japanese keyboards, to its ASCII
+/// equivalent. Any other character is returned unchanged.
+pub fn to_half_width(ch: char) -> char {
+    const OFFSET: u32 = '！' as u32 - '!' as u32;
+    match ch {
+        '！'..='～' => char::from_u32(u32::from(ch) - OFFSET).unwrap_or(ch),
+        _ => ch,
+    }
+}
+
 /// Formats `number` followed by an English `noun`, using the regular plural if needed.
 pub fn count<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
     match noun.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o', 'u'])) {

@@ -202,7 +202,7 @@ impl Row {
                 .error("this row has no client: expected a name or a number"));
         }
         let plain: String =
-            operation.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
+            operation.text.trim_end_matches('.').chars().map(switchyard_text::to_half_width).collect();
         let verb = verbs::verb(&plain).map_err(|message| operation.position.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }

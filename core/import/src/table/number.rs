@@ -217,16 +217,8 @@ pub(super) fn size_unit(word: &str) -> Option<f64> {
 
 /// Converts the full-width digits and punctuation of Chinese and Japanese keyboards to ASCII.
 fn to_half_width(text: &str) -> Cow<'_, str> {
-    const FULL_WIDTH: std::ops::RangeInclusive<char> = '！'..='～';
-    let to_ascii = |ch: char| {
-        if FULL_WIDTH.contains(&ch) {
-            char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch)
-        } else {
-            ch
-        }
-    };
-    if text.contains(|ch| FULL_WIDTH.contains(&ch)) {
-        Cow::Owned(text.chars().map(to_ascii).collect())
+    if text.contains(|ch| switchyard_text::to_half_width(ch) != ch) {
+        Cow::Owned(text.chars().map(switchyard_text::to_half_width).collect())
     } else {
         Cow::Borrowed(text)
     }

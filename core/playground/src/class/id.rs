@@ -4,6 +4,7 @@
 use super::pasted::INVISIBLE_CHARS;
 use std::collections::BTreeSet;
 use switchyard_base::order::Gather as _;
+use switchyard_text::to_half_width;
 
 /// Placeholders for a missing value, in lower case and without punctuation.
 const PLACEHOLDERS: &str = "na|nan|nil|no|none|null|noid|unknown|missing|pending|tbd|tba|notapplicable|notavailable|\
@@ -11,8 +12,6 @@ const PLACEHOLDERS: &str = "na|nan|nil|no|none|null|noid|unknown|missing|pending
 /// Placeholders that can also be a person's name.
 const NAME_LIKE_PLACEHOLDERS: [&str; 8] = ["na", "nan", "nil", "no", "x", "xx", "xxx", "空"];
 const GROUP_SEPARATORS: [char; 7] = [',', '.', ' ', '\'', '’', '\u{a0}', '\u{202f}'];
-/// The distance from a full-width character to its counterpart in ASCII.
-const FULL_WIDTH_OFFSET: u32 = 0xfee0;
 
 /// The maximum number of trailing zeros in a single ID that counts as a coincidence rather than
 /// rounding.
@@ -132,11 +131,7 @@ fn rounded_key(leading: &str, lost_digits: usize) -> String {
 /// Converts full-width characters, and removes the `'` or `="…"` that keeps a cell from becoming a
 /// number.
 fn unwrap_cell(cell: &str) -> String {
-    let narrow = |c: char| match c {
-        '！'..='～' => char::from_u32(u32::from(c) - FULL_WIDTH_OFFSET),
-        _ => Some(c).filter(|c| !INVISIBLE_CHARS.contains(c)),
-    };
-    let text: String = cell.chars().filter_map(narrow).collect();
+    let text: String = cell.chars().filter(|c| !INVISIBLE_CHARS.contains(c)).map(to_half_width).collect();
     let text = text.trim().trim_start_matches('\'');
     text.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).unwrap_or(text).to_owned()
 }

@@ -6,10 +6,7 @@ use super::headings::exact_field;
 use super::notes::{Note, Notes};
 use super::student::{Origin, Student};
 use super::{pasted, totals};
-
-/// The start of the line that the crate `office` writes above each sheet of a workbook that has
-/// several.
-const SHEET_MARKER: &str = "# Sheet: ";
+use switchyard_import::table::SHEET_MARKER;
 
 /// Returns the attempts in any text.
 pub fn read_attempts(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Attempt> {

@@ -9,6 +9,7 @@ use switchyard::exercise::{self, Coding, Judge, Judged, Test};
 use switchyard::link::RunLink;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
+use switchyard_text::to_half_width;
 
 /// The advice for a script that an export may have changed. Moodle also removes whatever resembles
 /// a tag, such as `<b.active`.
@@ -16,9 +17,6 @@ const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text a
                                    assignment's zip";
 /// The texts with which a script can begin.
 const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
-
-/// The distance from an ASCII character to its full-width form in Unicode.
-const FULLWIDTH_OFFSET: u32 = 0xfee0;
 
 pub struct ScriptGrader<'a> {
     coding: &'a Coding,
@@ -175,9 +173,8 @@ fn normalise_typography(text: &str) -> String {
         '“' | '”' | '„' => Some('"'),
         '‘' | '’' => Some('\''),
         '‐' | '‑' | '–' | '—' | '−' => Some('-'),
-        '！'..='～' => char::from_u32(u32::from(ch) - FULLWIDTH_OFFSET),
         _ if ch.is_whitespace() && !ch.is_ascii() => Some(' '),
-        _ => Some(ch),
+        _ => Some(to_half_width(ch)),
     };
     text.chars().filter_map(to_ascii).collect()
 }

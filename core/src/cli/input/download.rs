@@ -67,7 +67,7 @@ fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
         .take(TEXT_MAX as u64 + 1)
         .read_to_end(&mut bytes)
         .context("the file cannot be read")?;
-    if bytes.starts_with(b"PK") {
+    if switchyard_office::is_zip(&bytes) {
         source
             .take(ARCHIVE_MAX as u64)
             .read_to_end(&mut bytes)

@@ -6,9 +6,7 @@ use anyhow::{Context as _, Result};
 use std::io::Cursor;
 use switchyard::import::table::{ColumnMap, sheet_note};
 use switchyard::import::{self, Contents, ForeignFile, Format, Incoming};
-use switchyard_office::{TableContent, read_table};
-
-const ZIP_MAGIC: &[u8] = b"PK\x03\x04";
+use switchyard_office::{TableContent, is_zip, read_table};
 
 /// An open file, or the chosen sheet of a workbook.
 pub(super) struct TableFile<'a> {
@@ -24,7 +22,7 @@ impl<'a> TableFile<'a> {
     /// hold `content`.
     pub fn open(file: &'a str, content: TableContent) -> Result<Self> {
         let mut opened = Self { file, incoming: open_any(file)?, is_workbook: false, note: None };
-        if opened.incoming.head().starts_with(ZIP_MAGIC) {
+        if is_zip(opened.incoming.head()) {
             let mut bytes = read_all(file, opened.incoming)?;
             if let Some(table) = read_table(&bytes, content).with_context(|| display_name(file))? {
                 opened.is_workbook = true;

@@ -28,7 +28,7 @@ enum Form {
 /// reject.
 pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     for cell in cells.iter_mut() {
-        cell.text = cell.text.chars().map(to_half_width).collect();
+        cell.text = cell.text.chars().map(switchyard_text::to_half_width).collect();
     }
     ungroup(cells);
     check_thousands(cells)?;
@@ -75,15 +75,6 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
         cells[index].text = format!("{}.{}", seconds - start, cells[index].text);
     }
     Ok(())
-}
-
-/// Converts a full-width character, as typed on Chinese and Japanese keyboards, to its ASCII
-/// equivalent.
-pub(super) fn to_half_width(ch: char) -> char {
-    match ch {
-        '！'..='～' => char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch),
-        _ => ch,
-    }
 }
 
 fn is_digits(text: &str) -> bool {
