@@ -89,7 +89,7 @@ pub const SCORE_MAX: i64 = 100;
 
 /// A validation error: the path of the invalid field, and a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Invalid {
+/*>>ValidationError*/ pub struct Invalid {
     /// Path of the invalid field, such as `containers[0].requests.cpu`.
     pub path: String,
     /// Description of the problem and of the expected value.

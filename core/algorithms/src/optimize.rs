@@ -1,10 +1,6 @@
-//! Combinatorial optimisation over integers: exact solvers and the standard heuristics.
+//! Combinatorial optimisation, mostly over integers: exact solvers and the standard heuristics.
 //!
-//! Every function in this module is pure, and independent of the simulation, the clock and external
-//! randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers
-//! return a [`Search`]: the best solution found, a bound on the optimum, and whether the two meet.
-//! A solver's [`Budget`] is counted in steps rather than seconds, so the result is the same on
-//! every host.
+//! Every function in this module is pure, and independent of the simulation, the clock and external randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers for NP-hard problems return a [`Search`]: the best solution found, a bound on the optimum, and whether the two meet. A solver's [`Budget`] is counted in steps rather than seconds, so the result is the same on every host.
 //!
 //! | module | problem | method |
 //! | --- | --- | --- |
@@ -45,12 +41,12 @@ pub struct Budget(pub u64);
 
 impl Budget {
     /// A budget that takes a few seconds on one core.
-    pub const SECONDS: Self = Self(2_000_000_000);
+    /*>>FEW_SECONDS*/ pub const SECONDS: Self = Self(2_000_000_000);
 }
 
 /// The result of an exact search. "Better" means lower when minimising and higher when maximising.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Search<T> {
+/*>>SearchResult*/ pub struct Search<T> {
     /// The best solution found.
     pub best: Option<Best<T>>,
     /// A bound on the optimum: no solution has a better value.
@@ -63,7 +59,7 @@ pub struct Search<T> {
 
 /// A solution and its objective value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Best<T> {
+/*>>BestSolution*/ pub struct Best<T> {
     /// The solution's cost or profit.
     pub value: i64,
     /// The solution.
@@ -94,7 +90,7 @@ impl StepMeter {
         Self { steps: 0, budget: budget.0 }
     }
 
-    /// Records `steps` more steps, and returns whether the total is still within the budget.
+    /// Records `steps` more steps, and returns whether the total is still within the budget. Callers pass a rough estimate of their work in elementary operations.
     #[inline]
     fn spend(&mut self, steps: u64) -> bool {
         self.steps = self.steps.saturating_add(steps);

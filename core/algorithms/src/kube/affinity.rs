@@ -67,7 +67,7 @@ pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
 
 /// Returns a rejection reason for the first entry of the pod's node selector that `node` does not
 /// match.
-pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
+/*>>node_selector_rejection*/ pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
     let (key, value) =
         pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
     Some(Reason::OtherLabel {
@@ -78,7 +78,7 @@ pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
 }
 
 /// Returns whether the pod has required node affinity and `node` matches none of its terms.
-pub(super) fn is_unmet(pod: &PodTemplate, node: &Node) -> bool {
+/*>>fails_required_terms*/ pub(super) fn is_unmet(pod: &PodTemplate, node: &Node) -> bool {
     let terms = pod.node_affinity.required.as_ref();
     terms.is_some_and(|terms| !terms.iter().any(|term| term.matches(node)))
 }

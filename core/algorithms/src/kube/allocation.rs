@@ -241,7 +241,7 @@ impl<'a> FitScorer<'a> {
 }
 
 /// Returns `total_requested` as a percentage of `allocatable`, capped at 100.
-fn percentage(allocatable: i64, total_requested: i64) -> i64 {
+/*>>requested_percent*/ fn percentage(allocatable: i64, total_requested: i64) -> i64 {
     percent(total_requested.min(allocatable), allocatable)
 }
 
@@ -287,18 +287,18 @@ impl BalanceScorer {
     #[inline]
     pub(super) fn score(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity) -> i64 {
         let mut count = 0_u32;
-        let mut first = 0.0;
+        let mut previous = 0.0;
         let mut last = 0.0;
         self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if let Some(fraction) = fraction(scored, usage) {
-                first = last;
+                previous = last;
                 last = fraction;
                 count += 1;
             }
         });
         let deviation = match count {
             0 | 1 => 0.0,
-            2 => ((first - last) / 2.0_f64).abs(),
+            2 => ((previous - last) / 2.0_f64).abs(),
             count => self.deviation(cluster, node, capacity, f64::from(count)),
         };
         score_of(deviation)
@@ -401,7 +401,7 @@ impl FastScores {
 
 /// Returns the balanced allocation score for a standard deviation from 0 to 1.
 #[inline]
-fn score_of(deviation: f64) -> i64 {
+/*>>balance_score*/ fn score_of(deviation: f64) -> i64 {
     ((1.0 - deviation) * SCORE_MAX as f64) as i64
 }
 

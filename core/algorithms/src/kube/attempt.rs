@@ -52,8 +52,7 @@ impl<'a> Attempt<'a> {
         self.spread.is_none() && self.pod_affinity.is_none() && !self.template.selects_nodes
     }
 
-    /// Calls `visit` with each feasible node, from index `start` on, until the profile's sampling
-    /// has found enough. Returns the number of nodes examined.
+    /// Calls `visit` with each feasible node, starting at index `start` and wrapping around, until the profile's sampling has found enough. Returns the number of node IDs examined, including those of removed nodes.
     #[inline]
     pub(super) fn for_each_feasible(
         &self,
@@ -134,7 +133,7 @@ impl<'a> Attempt<'a> {
 
     /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other
     /// pods.
-    pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
+    /*>>adjust_pod_counts*/ pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
         if let Some(spread) = &mut self.spread {
             spread.update(self.cluster, bound, sign);
         }
@@ -144,13 +143,13 @@ impl<'a> Attempt<'a> {
     }
 }
 
-/// Returns whether the name, labels and taints of `node` allow pods of `template`.
-pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) -> bool {
+/// Returns whether `node` exists and its name, labels, taints and cordon allow pods of `template`.
+/*>>passes_node_filters*/ pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) -> bool {
     is_eligible_row(cluster, template, node, cluster.status(node))
 }
 
 #[inline]
-fn is_eligible_row(
+/*>>row_passes_node_filters*/ fn is_eligible_row(
     cluster: &Cluster,
     template: &Template,
     node: NodeId,
@@ -185,9 +184,7 @@ pub(super) struct Scorer<'a> {
 }
 
 impl Scorer<'_> {
-    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`.
-    /// A score that a plugin gives all nodes alike is added to the return value instead. `column`
-    /// is a scratch buffer for one plugin's scores.
+    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`. Returns the weighted sum of the `RawScores::Same` results, which apply to every node and are left out of `totals`. `column` is a scratch buffer for one plugin's scores.
     pub(super) fn add_relative_scores(
         &self,
         nodes: &[NodeId],
@@ -314,7 +311,7 @@ impl Scorer<'_> {
         RawScores::PerNode
     }
 
-    pub(super) fn prefers_nodes(&self) -> bool {
+    /*>>has_preferred_node_affinity*/ pub(super) fn prefers_nodes(&self) -> bool {
         !self.template.pod.node_affinity.preferred.is_empty()
             || !self.profile.added_affinity.is_empty()
     }
@@ -345,14 +342,14 @@ fn normalize(plugin: Plugin, scores: &mut [i64]) {
 }
 
 /// Returns the normalised value of `raw`, where `max` is the plugin's largest raw score.
-pub(super) fn normalized(plugin: Plugin, raw: i64, max: i64) -> i64 {
+/*>>normalize_score*/ pub(super) fn normalized(plugin: Plugin, raw: i64, max: i64) -> i64 {
     let mut scores = [raw, max];
     normalize(plugin, &mut scores);
     scores[0]
 }
 
 /// Scales `scores` so that the largest becomes 100. If the largest is 0, all stay 0.
-fn share_of_max(scores: &mut [i64]) {
+/*>>scale_to_max*/ fn share_of_max(scores: &mut [i64]) {
     let max = scores.iter().max().copied().unwrap_or(0);
     if max > 0 {
         scores.iter_mut().for_each(|score| *score = SCORE_MAX * *score / max);

@@ -45,7 +45,7 @@ impl NodeId {
 
 /// The state of a pod that is bound to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bound {
+/*>>BoundPod*/ pub struct Bound {
     /// The pod's template.
     pub template: TemplateId,
     /// The node that the pod is bound to.
@@ -59,7 +59,7 @@ pub struct Bound {
 
 /// A pod template with the values that are precomputed from it.
 #[derive(Clone, Debug)]
-pub(super) struct Template {
+/*>>PreparedTemplate*/ pub(super) struct Template {
     pub(super) pod: Arc<PodTemplate>,
     pub(super) demand: Demand,
     /// The tagged image names of all containers, including init containers.

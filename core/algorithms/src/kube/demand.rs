@@ -1,9 +1,6 @@
 //! Resource requests of a pod, resource by resource.
 //!
-//! Containers run concurrently, so their requests are summed. Init containers run one at a time
-//! beforehand, so the largest counts if it exceeds that sum. The overhead is added on top. For the
-//! allocation scores only, a container without a CPU or memory request counts as 100 millicores or
-//! 200 MiB, so that nodes full of such pods do not appear empty. An explicit 0 stays 0.
+//! Containers run concurrently, so their requests are summed. Init containers run one at a time beforehand, so the largest counts if it exceeds that sum. The overhead is added on top. For the `NodeResourcesFit` score only, a container without a CPU or memory request counts as 100 millicores or 200 MiB, so that nodes full of such pods do not appear empty. An explicit 0 stays 0.
 
 use super::Invalid;
 use super::node::Quantities;
@@ -20,7 +17,7 @@ pub(super) const MEMORY: ResourceId = 1;
 pub(super) const EPHEMERAL_STORAGE: ResourceId = 2;
 
 /// The names of the resources that every cluster knows.
-pub(super) const RESOURCES: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
+/*>>BUILTIN_RESOURCES*/ pub(super) const RESOURCES: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
 
 /// The CPU (millicores) and memory (bytes) assumed for a container that specifies no request.
 const DEFAULTS: [i64; 2] = [100, 200 << 20];
@@ -46,7 +43,7 @@ impl Demand {
         mut intern: impl FnMut(&str) -> ResourceId,
     ) -> Result<Self, Invalid> {
         let mut demand = Self::default();
-        for (index, resource) in RESOURCES[..2].iter().enumerate() {
+        for (index, resource) in RESOURCES[..=MEMORY].iter().enumerate() {
             demand.requested[index] = amount(pod, resource, 0)?;
             demand.nonzero_requested[index] = amount(pod, resource, DEFAULTS[index])?;
         }
@@ -56,7 +53,7 @@ impl Demand {
         let mut names: Vec<&str> = named.chain(pod.overhead.keys()).map(String::as_str).collect();
         names.order_by(Ord::cmp);
         names.dedup();
-        for name in names.into_iter().filter(|name| !RESOURCES[..2].contains(name)) {
+        for name in names.into_iter().filter(|name| !RESOURCES[..=MEMORY].contains(name)) {
             let amount = amount(pod, name, 0)?;
             if amount > 0 {
                 demand.other_requests.push((intern(name), amount));
@@ -71,7 +68,7 @@ impl Demand {
     }
 }
 
-fn amount(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, Invalid> {
+/*>>pod_request*/ fn amount(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, Invalid> {
     let request_of =
         |container: &Container| i128::from(container.requested(resource).unwrap_or(default));
     let containers_sum: i128 = pod.containers.iter().map(request_of).sum();
@@ -88,7 +85,7 @@ fn amount(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, Invali
 }
 
 /// Checks that every quantity is from 0 to `QUANTITY_MAX`.
-pub(super) fn check(quantities: &Quantities, path: &str) -> Result<(), Invalid> {
+/*>>check_quantities*/ pub(super) fn check(quantities: &Quantities, path: &str) -> Result<(), Invalid> {
     match quantities.iter().find(|(_, amount)| !(0..=QUANTITY_MAX).contains(*amount)) {
         None => Ok(()),
         Some((resource, amount)) => {

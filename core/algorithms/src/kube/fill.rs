@@ -14,7 +14,7 @@ impl Scheduler {
     /// goes where [`Self::schedule`] would put it with no sampling and with ties going to the first
     /// node. The decisions are not recorded in the history.
     #[doc(hidden)]
-    pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
+    /*>>fill_with_pods*/ pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
         // The filters borrow a copy of the cluster, because binding pods mutates the original.
         let initial = self.cluster().clone();
         let template = initial.template(id);

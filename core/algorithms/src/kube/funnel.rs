@@ -98,7 +98,7 @@ pub enum Reason {
         count: i64,
         /// The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0.
         own: i64,
-        /// Number of matching pods in the emptiest domain.
+        /// Number of matching pods in the emptiest domain, or 0 if there are fewer than `min_domains` domains.
         least: i64,
         /// The largest allowed difference from the emptiest domain.
         max_skew: u32,
@@ -257,7 +257,7 @@ impl NodeVerdict {
 
 /// Returns the most severe status from the first filter in `rejections`, or `Status::Fits` if the
 /// list is empty.
-pub(super) fn status(rejections: &[Rejection]) -> Status {
+/*>>first_filter_status*/ pub(super) fn status(rejections: &[Rejection]) -> Status {
     let first = rejections.first().map(|first| first.filter);
     let from_first_filter = rejections.iter().filter(|rejection| Some(rejection.filter) == first);
     from_first_filter.map(|rejection| rejection.status).max().unwrap_or(Status::Fits)
@@ -285,7 +285,7 @@ impl Funnel {
     /// Returns a one-line reason why the pod is pending, in the style of Kubernetes:
     /// `0/3 nodes are available: 2 NodeResourcesFit, 1 TaintToleration`. Returns `None` if the pod
     /// was placed.
-    pub fn pending(&self) -> Option<String> {
+    /*>>pending_reason*/ pub fn pending(&self) -> Option<String> {
         if self.winner.is_some() {
             return None;
         }

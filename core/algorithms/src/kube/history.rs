@@ -10,14 +10,14 @@ use std::collections::VecDeque;
 
 /// Capacity of the undo log, per retained decision. If the log overflows, decisions older than its
 /// first entry can no longer be explained.
-const CHANGES_MAX: usize = 16;
+/*>>CHANGES_PER_DECISION*/ const CHANGES_MAX: usize = 16;
 
 /// A change to the cluster, with the data needed to undo it.
 #[derive(Clone, Debug)]
 pub(super) enum Change {
     Bound(PodId),
     Unbound(Bound),
-    /// A changed node and its previous description.
+    /// A changed node and its previous description, or `None` if the node was added.
     Node(NodeId, Option<Box<Node>>),
     Terminating(PodId),
     /// A changed namespace and its previous labels.
@@ -32,7 +32,7 @@ pub(super) struct PastDecision {
     pub(super) template: TemplateId,
     pub(super) decision: Decision,
     /// Index of the node at which the scan started.
-    pub(super) start: usize,
+    /*>>scan_start*/ pub(super) start: usize,
 }
 
 /// Recent decisions and the undo log needed to explain them.
@@ -82,7 +82,7 @@ impl History {
     }
 
     /// Returns a past decision and the cluster as it was then. `ago` is 0 for the latest decision.
-    pub(super) fn recall(&self, current: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
+    /*>>reconstruct_decision*/ pub(super) fn recall(&self, current: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
         let past = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
         let mut cluster = current.clone();
         let changes_since = (self.change_count - past.changes) as usize;
@@ -92,7 +92,7 @@ impl History {
 }
 
 /// Appends `item` to `queue`, and drops the oldest item if the length would exceed `max`.
-fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
+/*>>push_bounded*/ fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
     if max > 0 {
         if queue.len() == max {
             queue.pop_front();

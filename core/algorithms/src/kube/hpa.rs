@@ -1,15 +1,8 @@
 //! The horizontal pod autoscaler: how many pods there should be.
 //!
-//! The replica count is multiplied by the ratio of the measured value to the target, unless that
-//! ratio is within the tolerance around 1. Pods without a measurement are assigned values that
-//! dampen the change. A pod with missing metrics counts as using its full request when scaling
-//! down, and nothing when scaling up. An unready pod counts as using nothing when scaling up. If
-//! these assumptions reverse the direction, the count stays the same. As in upstream Kubernetes,
-//! the calculation uses doubles and rounds up.
+//! The replica count is multiplied by the ratio of the measured value to the target, unless that ratio is within the tolerance around 1. Pods without a measurement are assigned values that dampen the change. A pod with missing metrics counts as using its full request, or the target if that is higher, when scaling down, and nothing when scaling up. An unready pod counts as using nothing when scaling up. If these assumptions reverse the direction, the count stays the same. As in upstream Kubernetes, the calculation uses doubles and rounds up.
 //!
-//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds,
-//! scales no faster than its policies allow, and does not scale below a recommendation from the
-//! stabilisation window.
+//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds, scales no faster than its policies allow, and does not scale down past a recommendation from the stabilisation window.
 
 mod behavior;
 
@@ -22,7 +15,7 @@ impl Autoscaler {
     /// Creates an autoscaler that has `replicas` pods at time 0, with replica bounds and scale-up
     /// and scale-down behaviours. `replicas` counts as a recommendation, so there is no scale-down
     /// within the first stabilisation window.
-    pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
+    /*>>with_initial_replicas*/ pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
         let mut autoscaler = Self::new(replicas, replicas);
         autoscaler.up = up;
         autoscaler.down = down;
@@ -46,7 +39,7 @@ pub enum Usage {
 
 /// A pod whose use of a resource is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Measured {
+/*>>PodMeasurement*/ pub struct Measured {
     /// The amount of the resource that the pod requests; at least 0.
     pub request: i64,
     /// The pod's usage, in the same unit as `request`.
@@ -81,7 +74,7 @@ impl Tolerance {
 ///
 /// Returns an error if `pods` is empty, no ready pod has metrics, or the pods with metrics request
 /// nothing.
-pub fn by_utilization(
+/*>>replicas_for_utilization*/ pub fn by_utilization(
     current: u32,
     target_percent: u32,
     pods: &[Measured],
@@ -108,7 +101,7 @@ pub fn by_utilization(
 /// # Errors
 ///
 /// Returns an error if `values` is empty, or no ready pod has a value.
-pub fn by_pod_value(
+/*>>replicas_for_pod_metric*/ pub fn by_pod_value(
     current: u32,
     target: u64,
     values: &[Usage],
@@ -125,7 +118,7 @@ pub fn by_pod_value(
 
 /// Returns the recommended replica count for a target value of an object metric or external metric.
 /// `ready` is the number of ready pods.
-pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
+/*>>replicas_for_value*/ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / target as f64;
     match current {
         0 => ratio.ceil() as u32,
@@ -136,7 +129,7 @@ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: To
 
 /// Returns the recommended replica count when `target` applies to `value` divided by the number of
 /// pods.
-pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
+/*>>replicas_for_average_value*/ pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / (target as f64 * f64::from(current));
     // With no pods, the ratio is infinite or NaN.
     if ratio.is_nan() || tolerance.covers(ratio) {
@@ -146,9 +139,7 @@ pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolera
     }
 }
 
-/// Implements `by_utilization` and `by_pod_value`. `fallback_usage` maps a request to the usage
-/// assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio
-/// from `(request, usage)` pairs.
+/// Returns the recommended replica count for a metric that is measured on each pod. `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio from `(request, usage)` pairs.
 fn recommend_by_usage(
     current: u32,
     pods: &[Measured],
@@ -213,7 +204,7 @@ mod tests {
         usages.iter().map(|usage| Measured { request: 1_000, usage: *usage }).collect()
     }
 
-    fn used(usage: i64) -> Usage {
+    /*>>ready_with_usage*/ fn used(usage: i64) -> Usage {
         Usage::Ready(Some(usage))
     }
 

@@ -11,7 +11,7 @@ const BYTES_MIN: i64 = 23 << 20;
 const BYTES_MAX: i64 = 1_000 << 20;
 
 /// Returns `image` with the tag `latest` appended if it has no tag.
-pub fn with_tag(image: &str) -> String {
+/*>>with_default_tag*/ pub fn with_tag(image: &str) -> String {
     // A colon before the last slash introduces a port, not a tag.
     let tagged = image.rsplit('/').next().is_some_and(|name| name.contains(':'));
     if tagged { image.to_owned() } else { format!("{image}:latest") }
@@ -28,8 +28,7 @@ pub(super) struct ImageScorer<'a> {
 }
 
 impl<'a> ImageScorer<'a> {
-    /// Creates the scorer, or returns `None` if the pod's images are so rare or small that every
-    /// node scores 0.
+    /// Creates the scorer, or returns `None` if the pod's images are so rare or small that no node's weighted total exceeds `BYTES_MIN`, so that every node would score 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
         let nodes_by_image: Vec<_> =
             template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
@@ -37,10 +36,10 @@ impl<'a> ImageScorer<'a> {
         let locality = Self { nodes_by_image, node_count: cluster.node_count(), max_bytes: max };
         // This usually ends early: most images that score at all do so on the first node that has
         // them.
-        let may_count = |nodes_by_image: &&[(NodeId, i64)]| {
-            nodes_by_image.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN)
+        let may_score = |image_nodes: &&[(NodeId, i64)]| {
+            image_nodes.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN)
         };
-        locality.nodes_by_image.iter().any(may_count).then_some(locality)
+        locality.nodes_by_image.iter().any(may_score).then_some(locality)
     }
 
     /// Returns the node's score, from 0 to 100.
@@ -53,11 +52,11 @@ impl<'a> ImageScorer<'a> {
 
     /// Returns the total size of the pod's images on `node`, each weighted by the fraction of nodes
     /// that have it.
-    fn bytes(&self, node: NodeId) -> i64 {
-        let bytes = |nodes_by_image: &&[(NodeId, i64)]| {
+    /*>>weighted_bytes*/ fn bytes(&self, node: NodeId) -> i64 {
+        let bytes = |image_nodes: &&[(NodeId, i64)]| {
             let (_, size) =
-                nodes_by_image[nodes_by_image.binary_search_by_key(&node, |(id, _)| *id).ok()?];
-            Some((size as f64 * (nodes_by_image.len() as f64 / self.node_count as f64)) as i64)
+                image_nodes[image_nodes.binary_search_by_key(&node, |(id, _)| *id).ok()?];
+            Some((size as f64 * (image_nodes.len() as f64 / self.node_count as f64)) as i64)
         };
         self.nodes_by_image.iter().filter_map(bytes).sum()
     }

@@ -48,14 +48,14 @@ struct TemplateNodes {
 
 /// Indexed node scores for the most recently used templates.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Index {
+/*>>ScoreIndex*/ pub(super) struct Index {
     entries: Vec<TemplateNodes>,
     use_count: u64,
 }
 
 impl Index {
     /// Marks the scores of `node` as stale after its pods changed.
-    pub(super) fn touch(&mut self, node: NodeId) {
+    /*>>mark_stale*/ pub(super) fn touch(&mut self, node: NodeId) {
         self.entries.iter_mut().for_each(|entry| entry.changed.push(node));
         // If there are more changes than nodes, rebuilding the entry is cheaper.
         self.entries.retain(|entry| entry.changed.len() <= entry.positions.len());
@@ -111,13 +111,14 @@ impl TemplateNodes {
             let affinity = scorer.node_affinity_score(id);
             let taints = taint::raw_score(&scorer.template.pod, node);
             let existing =
-                members.iter().position(|class| (class.0, class.1) == (affinity, taints));
+                members.iter().position(|&(class_affinity, class_taints, _)| (class_affinity, class_taints) == (affinity, taints));
             let class = existing.unwrap_or_else(|| {
                 members.push((affinity, taints, Vec::new()));
                 members.len() - 1
             });
-            positions[id.index()] = Some((class as u32, members[class].2.len() as u32));
-            members[class].2.push(id);
+            let (_, _, class_nodes) = &mut members[class];
+positions[id.index()] = Some((class as u32, class_nodes.len() as u32));
+class_nodes.push(id);
         }
         let class = |(affinity, taints, nodes): (i64, i64, Vec<NodeId>)| {
             let tournament =
@@ -128,7 +129,7 @@ impl TemplateNodes {
         Self { template, last_used: 0, classes, positions, changed: Vec::new() }
     }
 
-    fn catch_up(&mut self, scorer: &Scorer) {
+    /*>>rescore_changed_nodes*/ fn catch_up(&mut self, scorer: &Scorer) {
         if self.changed.is_empty() {
             return;
         }

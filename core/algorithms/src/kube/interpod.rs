@@ -50,7 +50,7 @@ impl PodTerm {
 
     /// Returns whether this term, which belongs to `owner`, matches pods of `other`.
     #[doc(hidden)]
-    pub fn covers(&self, cluster: &Cluster, owner: &PodTemplate, other: &PodTemplate) -> bool {
+    /*>>matches_pod*/ pub fn covers(&self, cluster: &Cluster, owner: &PodTemplate, other: &PodTemplate) -> bool {
         let same_namespace_only = self.namespaces.is_empty() && self.namespace_selector.is_none();
         let by_labels = |selector: &Selector| match cluster.namespace(&other.namespace) {
             Some(labels) => selector.matches(labels),
@@ -101,7 +101,7 @@ impl<'a> DomainCounts<'a> {
 
     /// Returns the counter and name of the node's domain in topology `key`, or `(0, "")` if there
     /// is none.
-    fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
+    /*>>count_and_domain*/ fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
         let found = self.by_topology.iter().find(|(domains, _)| domains.key == key);
         let entry = found.and_then(|(domains, counts)| {
             domains.domain_of(node).map(|domain| (counts[domain], domains.value(domain)))
@@ -124,15 +124,15 @@ struct PairAffinity<'a> {
     meets_affinity: bool,
     /// The topology key of each anti-affinity term of the incoming pod that matches the template's
     /// pods.
-    refused_by: Vec<&'a str>,
+    /*>>incoming_anti_affinity_keys*/ refused_by: Vec<&'a str>,
     /// The topology key of each anti-affinity term of the template's pods that matches the incoming
     /// pod.
-    refuses: Vec<&'a str>,
+    /*>>existing_anti_affinity_keys*/ refuses: Vec<&'a str>,
 }
 
 /// The inter-pod affinity filter for one incoming pod.
 #[derive(Clone, Debug)]
-pub(super) struct PodFilter<'a> {
+/*>>PodAffinityFilter*/ pub(super) struct PodFilter<'a> {
     cluster: &'a Cluster,
     pod: &'a PodTemplate,
     /// The templates that a required term links to the incoming pod, in ID order.
@@ -142,9 +142,9 @@ pub(super) struct PodFilter<'a> {
     /// Total number of affinity matches in all domains.
     total_affinity_matches: i64,
     /// Per-domain matches of the incoming pod's anti-affinity terms.
-    refused: DomainCounts<'a>,
+    /*>>incoming_anti_affinity_matches*/ refused: DomainCounts<'a>,
     /// Per-domain anti-affinity terms of existing pods that match the incoming pod.
-    refusing: DomainCounts<'a>,
+    /*>>existing_anti_affinity_matches*/ refusing: DomainCounts<'a>,
 }
 
 impl<'a> PodFilter<'a> {
@@ -166,16 +166,16 @@ impl<'a> PodFilter<'a> {
         // of the pod with the lowest ID.
         order::sort_by_key(&mut with_bound_pods, |(first, _)| (0, first.0));
         let affinity_matches = DomainCounts::new();
-        let refused = DomainCounts::new();
-        let refusing = DomainCounts::new();
+        let incoming_anti_affinity_matches = DomainCounts::new();
+        let existing_anti_affinity_matches = DomainCounts::new();
         let mut filter = Self {
             cluster,
             pod,
             pairs: pairs.into(),
             affinity_matches,
             total_affinity_matches: 0,
-            refused,
-            refusing,
+            refused: incoming_anti_affinity_matches,
+            refusing: existing_anti_affinity_matches,
         };
         for (_, other) in with_bound_pods {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
@@ -185,7 +185,7 @@ impl<'a> PodFilter<'a> {
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1)
     /// its node.
-    pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
+    /*>>adjust_pod_counts*/ pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
         let Ok(index) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else {
             return;
         };
@@ -215,8 +215,8 @@ impl<'a> PodFilter<'a> {
                 .iter()
                 .all(|term| self.affinity_matches.get(&term.topology_key, node).0 > 0)
         };
-        let is_first = || self.total_affinity_matches == 0 && self.unmet_affinity(node).is_none();
-        self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first())
+        let is_first_of_group = || self.total_affinity_matches == 0 && self.unmet_affinity(node).is_none();
+        self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first_of_group())
     }
 
     /// Returns the reason why `node` fails the filter, if it does.
@@ -251,9 +251,9 @@ impl<'a> PodFilter<'a> {
             }
         }
         let (key, domain) = first_unmet?;
-        let is_first =
+        let is_first_of_group =
             self.total_affinity_matches == 0 && meets_all_terms(self.cluster, self.pod, self.pod);
-        (!is_first).then(|| Reason::NotMet { key: key.clone(), domain: domain.clone() })
+        (!is_first_of_group).then(|| Reason::NotMet { key: key.clone(), domain: domain.clone() })
     }
 }
 
@@ -329,7 +329,7 @@ fn preferences<'a>(
 }
 
 /// Returns whether the inter-pod affinity filter or score can affect pods of `template`.
-pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
+/*>>affects_template*/ pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
     let pod = &*template.pod;
     let interacts = |id: TemplateId| {
         let other = cluster.pod_template(id);

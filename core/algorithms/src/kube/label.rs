@@ -131,7 +131,7 @@ pub struct Selector(Vec<Requirement>);
 impl Selector {
     /// Returns the requirements, each as the arguments of [`Requirement::new`].
     #[doc(hidden)]
-    pub fn parts(&self) -> impl Iterator<Item = (&str, Operator, Vec<String>)> {
+    /*>>requirement_parts*/ pub fn parts(&self) -> impl Iterator<Item = (&str, Operator, Vec<String>)> {
         self.0.iter().map(|Requirement { key, test }| {
             let (operator, values) = match test {
                 Test::In(values) => (Operator::In, values.clone()),

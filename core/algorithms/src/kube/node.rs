@@ -24,14 +24,14 @@ pub struct Node {
     pub taints: Vec<Taint>,
     /// The images already on the node, with their sizes in bytes.
     pub images: BTreeMap<String, i64>,
-    /// Whether the node is cordoned, so that it accepts no new pods.
+    /// Whether the node is cordoned, so that it accepts only new pods that tolerate the cordon.
     pub unschedulable: bool,
 }
 
 impl Node {
     /// Returns whether the node's name, labels and taints allow `pod`, regardless of free
     /// resources. Daemon sets choose their nodes with this check.
-    pub fn suits(&self, pod: &PodTemplate) -> bool {
+    /*>>is_eligible_for*/ pub fn suits(&self, pod: &PodTemplate) -> bool {
         affinity::admits(pod, self) && taint::untolerated(pod, self).is_none()
     }
 

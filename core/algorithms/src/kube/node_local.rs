@@ -65,12 +65,12 @@ impl<'a> NodeLocalPlugins<'a> {
         fit::fits(&self.template.demand, capacity, usage).then(|| self.score(node, capacity) as i32)
     }
 
-    /// Offers every feasible node and its score to `top_nodes`.
+    /// Scores every feasible node, and keeps the highest-scoring ones in `top_nodes`.
     ///
     /// Most pods request only CPU and memory and have no other constraints, and most nodes have
     /// both and are neither tainted nor cordoned. That case takes a fast path with only a few
     /// comparisons and the score arithmetic.
-    pub(super) fn offer_all(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
+    /*>>collect_top_nodes*/ pub(super) fn offer_all(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
         let cluster = self.cluster;
         let demand = &self.template.demand;
         let is_simple_pod = attempt.needs_only_capacity()

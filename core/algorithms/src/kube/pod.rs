@@ -30,7 +30,7 @@ impl Container {
 /// A preferred term and its weight.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Weighted<T> {
-    /// The weight, from 1 to 100. A weight of 0 has no effect.
+    /// The weight, from 0 to 100. A weight of 0 has no effect.
     pub weight: i32,
     /// The preferred term.
     pub term: T,
@@ -76,7 +76,7 @@ pub struct PodTemplate {
 impl PodTemplate {
     /// Returns whether the pod has any inter-pod affinity or anti-affinity term. Such terms can
     /// also affect pods that are scheduled later.
-    pub(super) fn has_terms(&self) -> bool {
+    /*>>has_interpod_terms*/ pub(super) fn has_terms(&self) -> bool {
         !(self.affinity.is_empty()
             && self.anti_affinity.is_empty()
             && self.preferred_affinity.is_empty()
@@ -84,7 +84,7 @@ impl PodTemplate {
     }
 
     /// Returns all inter-pod affinity and anti-affinity terms, required and preferred.
-    pub(super) fn terms(&self) -> Vec<&PodTerm> {
+    /*>>interpod_terms*/ pub(super) fn terms(&self) -> Vec<&PodTerm> {
         let preferred = self
             .preferred_affinity
             .iter()

@@ -28,7 +28,7 @@ use switchyard_base::order;
 /// A limit on how many matching pods may be evicted: the parts of a `PodDisruptionBudget` that
 /// preemption uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Budget {
+/*>>DisruptionBudget*/ pub struct Budget {
     /// The namespace of the pods.
     pub namespace: String,
     /// Selector for the protected pods. `None` and an empty selector both match no pod.
@@ -89,7 +89,7 @@ fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64
 
 /// Returns the victims on `node`, or `None` if the pod does not fit even after all pods of lower
 /// priority are removed.
-fn victims(
+/*>>select_victims*/ fn victims(
     cluster: &Cluster,
     attempt: &Attempt,
     template: TemplateId,
@@ -110,7 +110,8 @@ fn victims(
         // priority first.
         let importance = !(priority(bound) as u32 ^ 1 << 31);
         let start = order::unsigned_key(bound.start);
-        (u64::from(importance) << 32 | start >> 32, start as u32)
+        // The 96-bit key is the 32 bits of `importance` followed by the 64 bits of `start`.
+(u64::from(importance) << 32 | start >> 32, start as u32)
     });
     let mut trial = Trial::new(cluster, attempt.clone(), template, node);
     preemptible.iter().for_each(|(_, bound)| trial.update(bound, -1));
@@ -122,9 +123,10 @@ fn victims(
     let mut violations = 0;
     for violates_budget in [true, false] {
         for index in (0..preemptible.len()).filter(|index| violating[*index] == violates_budget) {
-            trial.update(&preemptible[index].1, 1);
+            let (_, bound) = &preemptible[index];
+trial.update(bound, 1);
             if !trial.fits() {
-                trial.update(&preemptible[index].1, -1);
+                trial.update(bound, -1);
                 is_victim[index] = true;
                 violations += u32::from(violates_budget);
             }
@@ -149,7 +151,7 @@ struct BudgetMatcher<'a> {
 impl BudgetMatcher<'_> {
     /// Returns, for each of `pods`, whether its eviction violates a budget if all are evicted in
     /// order, most important first.
-    fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
+    /*>>violation_flags*/ fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
         let budgets = self.budgets;
         let mut allowed: Vec<i64> = budgets.iter().map(|budget| budget.allowed).collect();
         let violates = |(_, bound): &(PodId, Bound)| {
@@ -213,7 +215,8 @@ impl<'a> Trial<'a> {
     fn fits(&self) -> bool {
         let usage = |resource: ResourceId| {
             let found = self.other_usage.iter().find(|(id, _)| *id == resource);
-            &found.expect("every resource that the pod asks for is there").1
+            let (_, usage) = found.expect("every resource that the pod asks for is there");
+usage
         };
         fit::fits(&self.cluster.template(self.template).demand, &self.capacity, usage)
             && self.attempt.passes_pod_filters(self.node)

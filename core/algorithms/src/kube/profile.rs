@@ -74,7 +74,7 @@ impl Plugin {
         (Self::ImageLocality, 1),
     ];
 
-    /// Returns whether the plugin's score for a node is independent of other nodes and their pods.
+    /// Returns whether the plugin scores a node without regard to the pods on other nodes or to which other nodes are feasible.
     pub(super) fn is_node_local(self) -> bool {
         matches!(
             self,
@@ -98,7 +98,7 @@ pub enum Sampling {
 impl Sampling {
     /// Returns the number of feasible nodes after which a scan stops, in a cluster of `nodes`
     /// nodes.
-    pub fn enough(self, nodes: usize) -> usize {
+    /*>>feasible_nodes_to_find*/ pub fn enough(self, nodes: usize) -> usize {
         const NODES_MIN: usize = 100;
         const BASE_PERCENT: usize = 50;
         const NODES_PER_PERCENT: usize = 125;
@@ -133,11 +133,10 @@ pub enum Tie {
 /// The method for finding the best node. Both methods make the same decisions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Search {
-    /// A tournament tree of nodes if scores depend only on the individual node, and otherwise a
-    /// full scan.
+    /// A tournament tree of nodes if scores depend only on the individual node and sampling is off, and otherwise a scan.
     #[default]
     Index,
-    /// A scan of every node.
+    /// A scan of the nodes, as far as the profile's sampling requires.
     Scan,
 }
 

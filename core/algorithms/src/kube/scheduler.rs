@@ -49,7 +49,7 @@ pub struct Scheduler {
     /// The random stream for breaking ties, or `None` if the first node wins.
     rng: Option<Rng>,
     /// Index of the node at which the next scan starts.
-    start: usize,
+    /*>>scan_start*/ start: usize,
     scratch: Scratch,
 }
 
@@ -102,7 +102,7 @@ impl Scheduler {
     ///
     /// # Panics
     ///
-    /// Panics if `template` belongs to another cluster.
+    /// Panics if this cluster has no template with the ID `template`.
     pub fn schedule(&mut self, template: TemplateId) -> Decision {
         let start = self.start;
         let index = self.index.as_mut();
@@ -147,7 +147,7 @@ impl Scheduler {
     }
 
     /// Returns the number of recent decisions that [`Self::funnel`] can explain.
-    pub fn remembered(&self) -> usize {
+    /*>>retained_decision_count*/ pub fn remembered(&self) -> usize {
         self.history.len()
     }
 
@@ -214,7 +214,8 @@ impl Scheduler {
             if index == groups.len() {
                 groups.push((Vec::new(), attempt.rejections(node)));
             }
-            groups[index].0.push(node);
+            let (group_nodes, _) = &mut groups[index];
+group_nodes.push(node);
         }
         groups
     }
@@ -311,7 +312,7 @@ impl Scheduler {
     /// # Errors
     ///
     /// Returns an error with the field's path if a field of `pod` is invalid.
-    pub fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, Invalid> {
+    /*>>add_template*/ pub fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, Invalid> {
         self.cluster.add_template(pod)
     }
 

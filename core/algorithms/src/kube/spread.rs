@@ -116,15 +116,14 @@ impl SpreadConstraint {
         self.match_label_keys.iter().filter(|key| incoming.labels.contains_key(*key))
     }
 
-    /// Returns whether the constraint counts any pods. Kubernetes counts none if the selector is
-    /// empty, even after adding `match_label_keys`.
+    /// Returns whether the selector has any requirement once `match_label_keys` are added. Otherwise Kubernetes counts no pods.
     fn counts_pods(&self, incoming: &PodTemplate) -> bool {
         self.selector.as_ref().is_some_and(|selector| !selector.is_empty())
             || self.present_label_keys(incoming).next().is_some()
     }
 
     /// Returns whether the node affinity and taint policies let `node` count towards its domain.
-    fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
+    /*>>includes_node*/ fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
         let pod = &*template.pod;
         let node = || cluster.existing_node(node);
         (self.node_affinity_policy == NodePolicy::Ignore
@@ -145,7 +144,7 @@ struct Spread<'a> {
 }
 
 impl<'a> Spread<'a> {
-    fn all(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
+    /*>>for_pod*/ fn all(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
         let constraints =
             pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
         let spread = |constraint: &'a SpreadConstraint| {
@@ -168,7 +167,7 @@ impl<'a> Spread<'a> {
             && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
     }
 
-    fn counts(&self, bound: &Bound) -> bool {
+    /*>>counts_pod*/ fn counts(&self, bound: &Bound) -> bool {
         !bound.terminating && self.counted.binary_search(&bound.template).is_ok()
     }
 
@@ -180,7 +179,7 @@ impl<'a> Spread<'a> {
 
     /// Returns the pod count of each domain that contains one of `nodes`, and `None` for other
     /// domains. Only pods on eligible nodes count.
-    fn tally(
+    /*>>count_pods_by_domain*/ fn tally(
         &self,
         cluster: &Cluster,
         nodes: &mut dyn Iterator<Item = NodeId>,
@@ -234,7 +233,7 @@ impl HardConstraint<'_> {
             .is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
     }
 
-    fn find_min(&mut self) {
+    /*>>update_min_count*/ fn find_min(&mut self) {
         let counts = self.counts.iter().flatten();
         let has_min_domains =
             counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
@@ -275,7 +274,7 @@ impl<'a> SpreadFilter<'a> {
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1)
     /// its node.
-    pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
+    /*>>adjust_pod_counts*/ pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
         let has_all =
             self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
         for hard in self.constraints.iter_mut().filter(|_| has_all) {

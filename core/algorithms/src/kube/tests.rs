@@ -42,7 +42,7 @@ fn pending_pod_has_an_explanation() {
 }
 
 #[test]
-fn a_node_that_has_nothing_takes_only_pods_that_ask_for_nothing() {
+fn node_without_resources_accepts_only_pods_without_requests() {
     let mut scheduler = Scheduler::default();
     let empty = scheduler.add_node(Node { name: "empty".into(), ..Node::default() }).unwrap();
     let with_requests = scheduler.template(pod(1)).unwrap();

@@ -2,7 +2,7 @@
 
 use super::cluster::NodeId;
 
-/// The nodes that are tied for the highest score among those passed to `offer`.
+/// The nodes that are tied for the highest score so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct TopNodes {
     pub(super) score: i64,
@@ -10,14 +10,14 @@ pub(super) struct TopNodes {
 }
 
 impl TopNodes {
-    /// Empties the set. Afterwards, `offer` only accepts scores above `i64::MIN`.
+    /// Empties the set. Afterwards, only scores above `i64::MIN` are accepted.
     pub(super) fn clear(&mut self) {
         self.score = i64::MIN + 1;
         self.nodes.clear();
     }
 
     #[inline]
-    pub(super) fn offer(&mut self, node: NodeId, score: i64) {
+    /*>>insert_if_top*/ pub(super) fn offer(&mut self, node: NodeId, score: i64) {
         if score > self.score {
             self.score = score;
             self.nodes.clear();

@@ -9,11 +9,10 @@ pub(super) struct Tournament {
     first_leaf: usize,
 }
 
-/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower
-/// index. An empty slot has key 0.
+/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower index. The high 32 bits hold the score plus 1, and the low 32 bits hold `u32::MAX` minus the index. An empty slot has key 0.
 type Key = u64;
 
-fn key(index: usize, score: Option<i32>) -> Key {
+/*>>pack_key*/ fn key(index: usize, score: Option<i32>) -> Key {
     score.map_or(0, |score| (score as u64 + 1) << 32 | u64::from(u32::MAX - index as u32))
 }
 

@@ -50,7 +50,7 @@ impl ItemKinds {
     }
 
     /// Returns the total size of all items.
-    fn total(&self) -> i128 {
+    /*>>total_size*/ fn total(&self) -> i128 {
         self.size
             .iter()
             .zip(&self.count)
@@ -59,7 +59,7 @@ impl ItemKinds {
     }
 
     /// Removes the items in `pattern` from the counts.
-    fn take(&mut self, pattern: &Pattern) {
+    /*>>remove_items*/ fn take(&mut self, pattern: &Pattern) {
         for (count, in_bin) in self.count.iter_mut().zip(pattern) {
             *count -= in_bin;
         }
@@ -74,8 +74,9 @@ impl ItemKinds {
                     bins.push((self.capacity, vec![0; self.size.len()]));
                     bins.len() - 1
                 });
-                bins[bin].0 -= size;
-                bins[bin].1[kind] += 1;
+                let (free, pattern) = &mut bins[bin];
+*free -= size;
+pattern[kind] += 1;
             }
         }
         bins.into_iter().map(|(_, pattern)| pattern).collect()
@@ -151,7 +152,7 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
 /// Decides whether `items`, each of which fits in a bin, fit in `bins` bins. Returns
 /// `Some(Some(_))` with the bin of each item if they do, `Some(None)` if they provably do not, and
 /// `None` if the search gave up.
-pub(super) fn fits(
+/*>>try_pack_into_bins*/ pub(super) fn fits(
     capacity: u64,
     items: &[u64],
     bins: usize,

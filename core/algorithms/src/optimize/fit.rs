@@ -45,7 +45,7 @@ pub enum Order {
 /// The shares are multiples of one over the least common multiple of the capacities. Where that has
 /// more than 64 bits, they are rounded down to multiples of 2⁻⁶⁴.
 #[derive(Clone, Debug)]
-pub struct Shares {
+/*>>ShareScale*/ pub struct Shares {
     unit: u128,
 }
 
@@ -127,7 +127,7 @@ impl Bin {
 
 /// Returns the index of the bin that `fit` chooses for `item`, or `None` if the item fits in none
 /// of the bins that the rule considers.
-pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<usize> {
+/*>>choose_bin*/ pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<usize> {
     let fitting = bins.iter().enumerate().filter(|(_, bin)| bin.fits(item));
     let free_share = |bin: &Bin| shares.sum(&bin.free, &bin.capacity);
     let largest = |score: &dyn Fn(&Bin) -> u128| {
@@ -148,7 +148,7 @@ pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<u
 }
 
 /// Returns the indices of `items`, sorted by `order`.
-pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shares) -> Vec<usize> {
+/*>>packing_order*/ pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shares) -> Vec<usize> {
     let mut indices: Vec<usize> = (0..items.len()).collect();
     let sort_by_size = |size: &dyn Fn(&[u64]) -> u128, indices: &mut Vec<usize>| {
         indices.order_by_key(|&index| (std::cmp::Reverse(size(&items[index])), index));
@@ -202,6 +202,6 @@ pub fn pack(
 }
 
 /// Returns the number of bins that a packing uses, given the bin of each item.
-pub fn bins(bin_indices: &[usize]) -> usize {
+/*>>bin_count*/ pub fn bins(bin_indices: &[usize]) -> usize {
     bin_indices.iter().max().map_or(0, |last| last + 1)
 }

@@ -81,7 +81,7 @@ impl Dag {
         self.time.first().map_or(0, Vec::len)
     }
 
-    fn mean(&self, task: usize) -> f64 {
+    /*>>mean_time*/ fn mean(&self, task: usize) -> f64 {
         self.time[task].iter().sum::<u64>() as f64 / self.time[task].len() as f64
     }
 

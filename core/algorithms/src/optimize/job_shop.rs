@@ -1,13 +1,7 @@
 //! Job shop scheduling: the minimum makespan of jobs whose operations each need one machine, in a
 //! given order.
 //!
-//! Two methods cooperate. `Tabu` is a local search that finds good schedules quickly. `Windows`
-//! assumes a deadline (the horizon) just below the best makespan, and derives the time window of
-//! each operation. `Branch` then branches on the order of two operations on a machine, until it
-//! finds a schedule or proves the horizon infeasible, in which case the best schedule is optimal.
-//! The methods alternate in turns of growing length, so that neither spends long on what the other
-//! would find at once. Release dates, due dates, set-up times and alternative machines are not
-//! modelled.
+//! Two methods cooperate. A tabu search (`tabu`) finds good schedules quickly. Constraint propagation (`windows`) assumes a deadline (the horizon) just below the best makespan, and derives the time window of each operation. A tree search (`branch`) then branches on the order of two operations on a machine, until it finds a schedule or proves the horizon infeasible, in which case the best schedule is optimal. The methods alternate in turns of growing length, so that neither spends long on what the other would find at once. Release dates, due dates, set-up times and alternative machines are not modelled.
 
 mod schedule;
 mod tabu;
@@ -128,7 +122,7 @@ impl Schedule {
 fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
     let mut best = Sequence::dispatched(shop, &mut |ready| ready.most_work_left()).schedule();
     let Some(mut windows) = Windows::new(shop) else {
-        // Some machine has more operations than `Windows` supports, so only the tabu search runs.
+        // Some machine has more operations than the time windows support, so only the tabu search runs.
         let bound = windows::trivial_bound(shop);
         Tabu::new(shop).improve(&mut best, bound, meter, meter.budget / 2);
         return (best, bound);

@@ -166,7 +166,8 @@ impl<'a> Core<'a> {
     /// limit.
     fn branch(&mut self, item: usize, sign: i64) -> bool {
         let count = self.states.len();
-        if !self.meter.spend(8 * count as u64 + 1) || self.nodes.len() + count > NODES_MAX {
+        // Merging is estimated at 8 steps per state.
+if !self.meter.spend(8 * count as u64 + 1) || self.nodes.len() + count > NODES_MAX {
             // Undo the caller's widening of the core.
             if sign > 0 {
                 self.right -= 1
@@ -187,8 +188,8 @@ impl<'a> Core<'a> {
                 .get(changed_index)
                 .map(|state| (state.weight + weight, state.profit + profit, state.node));
             let take_unchanged = match (unchanged, toggled) {
-                (Some(state), Some(toggled)) => {
-                    (state.weight, -state.profit) <= (toggled.0, -toggled.1)
+                (Some(state), Some((toggled_weight, toggled_profit, _))) => {
+                    (state.weight, -state.profit) <= (toggled_weight, -toggled_profit)
                 }
                 (state, _) => state.is_some(),
             };

@@ -136,7 +136,7 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
 
 impl Program {
     /// Returns whether `x` satisfies every constraint, up to rounding.
-    fn is_met(&self, x: &[f64]) -> bool {
+    /*>>is_feasible*/ fn is_met(&self, x: &[f64]) -> bool {
         let within = |low: f64, value: f64, high: f64, magnitude: f64| {
             let margin = TOLERANCE * (1.0 + magnitude);
             low - margin <= value && value <= high + margin

@@ -82,7 +82,7 @@ impl Mapping {
 /// assert_eq!(map(Rule::MinMin, &time, &[0, 0]).machine, [0, 0, 1]);
 /// assert_eq!(map(Rule::Opportunistic, &time, &[0, 0]).makespan(), 10);
 /// ```
-pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
+/*>>map_tasks*/ pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     let tasks = time.len();
     let mut mapping =
         Mapping { machine: vec![0; tasks], finish: vec![0; tasks], ready: ready.to_vec() };
@@ -119,10 +119,13 @@ pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     mapping
 }
 
-fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
+/*>>assign_min_min_or_max_min*/ fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
     let mut remaining: Vec<usize> = (0..time.len()).collect();
     while !remaining.is_empty() {
-        let finish = |index: &usize| mapping.earliest_finish(time, remaining[*index]).0;
+        let finish = |index: &usize| {
+let (finish, _) = mapping.earliest_finish(time, remaining[*index]);
+finish
+};
         let next = match rule {
             Rule::MaxMin => (0..remaining.len()).rev().max_by_key(finish),
             _ => (0..remaining.len()).min_by_key(finish),
@@ -138,9 +141,9 @@ fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
 fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, remaining: &[usize]) -> Vec<usize> {
     let mut claims: Vec<Option<(u64, usize)>> = vec![None; mapping.ready.len()];
     for &task in remaining {
-        let first = mapping.earliest_finish(time, task);
-        let sufferage = mapping.sufferage(time, task, first);
-        let claim = &mut claims[first.1];
+        let (finish, machine) = mapping.earliest_finish(time, task);
+let sufferage = mapping.sufferage(time, task, (finish, machine));
+let claim = &mut claims[machine];
         if claim.is_none_or(|(current, _)| current < sufferage) {
             *claim = Some((sufferage, task));
         }

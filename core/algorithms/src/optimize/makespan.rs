@@ -54,7 +54,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
 
 /// Redistributes the jobs of the most loaded machine and one other machine, as long as that lowers
 /// the higher load.
-fn even_out(
+/*>>rebalance*/ fn even_out(
     machines: usize,
     lengths: &[u64],
     machine_of: &mut [usize],
@@ -62,6 +62,7 @@ fn even_out(
     meter: &mut StepMeter,
 ) {
     let mut load = loads(machines, lengths, machine_of);
+    // One knapsack per machine takes about a tenth of the budget at most.
     let knapsack_budget = Budget(meter.budget / (10 * machines as u64));
     'improve: while let Some((longest, busiest)) =
         load.iter().copied().zip(0..).max().filter(|(longest, _)| *longest > bound)
@@ -75,7 +76,8 @@ fn even_out(
             let pooled_lengths: Vec<u64> = jobs.iter().map(|&job| lengths[job]).collect();
             let total = load[busiest] + load[other];
             let found = knapsack(total / 2, &pooled_lengths, &pooled_lengths, knapsack_budget);
-            if !meter.spend(found.steps + 100) {
+            // Setting up the knapsack is estimated at 100 steps.
+if !meter.spend(found.steps + 100) {
                 return;
             }
             let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else {

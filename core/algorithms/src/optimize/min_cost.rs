@@ -28,7 +28,7 @@ pub const RESOURCES_MAX: usize = 4;
 const WAITING_MAX: usize = 1 << 20;
 
 /// The step budget for each packing attempt while building the initial solution.
-const FIRST_ANSWER_STEPS: u64 = 1_000_000;
+/*>>INITIAL_SOLUTION_STEPS*/ const FIRST_ANSWER_STEPS: u64 = 1_000_000;
 
 /// The step budget for each knapsack that tightens a node's capacity.
 const KNAPSACK_BUDGET: Budget = Budget(10_000);
@@ -43,7 +43,7 @@ pub struct Node {
 }
 
 /// A bit set of node indices.
-type Set = u128;
+/*>>NodeSet*/ type Set = u128;
 
 /// Places all items so that the total cost of the used nodes is minimal. The solution lists the
 /// node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None`
@@ -106,7 +106,7 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
 struct NodeSetSearch<'a> {
     nodes: &'a [Node],
     /// The nodes that cost nothing, which are part of every set.
-    free: Set,
+    /*>>zero_cost_nodes*/ free: Set,
     /// The nodes with a cost, in the order in which they are added to sets: by decreasing cost.
     order: Vec<usize>,
     /// Indices into `order` for each resource, sorted by increasing cost per unit of that resource.
@@ -124,7 +124,7 @@ struct NodeSetSearch<'a> {
 
 /// A candidate set of nodes, which may still be extended with nodes from index `from` of `order`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Candidate {
+/*>>CandidateSet*/ struct Candidate {
     /// A lower bound on the cost of any extension that holds all items.
     bound: u64,
     cost: u64,
@@ -166,7 +166,7 @@ impl<'a> NodeSetSearch<'a> {
 
     /// Finds an initial solution: packs onto all nodes, then drops each node, most expensive first,
     /// if a packing without it is found quickly.
-    fn first_answer(
+    /*>>initial_solution*/ fn first_answer(
         &mut self,
         packing: &Packing,
         meter: &mut StepMeter,
@@ -200,7 +200,8 @@ impl<'a> NodeSetSearch<'a> {
         let is_subset_of = |refuted: &Vec<u8>| {
             shapes.iter().zip(refuted).all(|(number, refuted)| number <= refuted)
         };
-        meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
+        // Estimated work: one step per four comparisons.
+meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
         if self.refuted.iter().any(is_subset_of) {
             return Some(None);
         }
@@ -224,7 +225,7 @@ impl<'a> NodeSetSearch<'a> {
 
     /// Returns the cheapest placement found, a lower bound on the cost, and whether the result is
     /// proved optimal.
-    fn cheapest(
+    /*>>find_cheapest*/ fn cheapest(
         &mut self,
         packing: &Packing,
         mut best: Option<Best<Vec<usize>>>,
@@ -236,7 +237,8 @@ impl<'a> NodeSetSearch<'a> {
             if let Some(best) = best.take_if(|best| best.value <= bound) {
                 return (Some(best), bound, true);
             }
-            if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
+            // Taking a set from the queue is estimated at 50 steps.
+if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
                 return (best, bound, false);
             }
             if next.bound == next.cost && self.has_capacity(next.set) {
@@ -254,14 +256,15 @@ impl<'a> NodeSetSearch<'a> {
 
     /// Enqueues every extension of `parent` by one node. Among identical nodes, only the first is
     /// used.
-    fn grow(&mut self, parent: Candidate, meter: &mut StepMeter) {
+    /*>>enqueue_extensions*/ fn grow(&mut self, parent: Candidate, meter: &mut StepMeter) {
         for index in parent.from..self.order.len() {
             let node = self.order[index];
             let is_new = !self.order[parent.from..index]
                 .iter()
                 .any(|&other| self.nodes[other] == self.nodes[node]);
             if is_new {
-                meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
+                // Computing the bound is estimated at 5 steps per node and resource.
+meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
                 self.enqueue(
                     parent.set | 1 << node,
                     parent.cost + self.nodes[node].cost,
@@ -291,7 +294,7 @@ impl<'a> NodeSetSearch<'a> {
 
     /// Returns a lower bound on the cost of covering the capacity that `set` lacks with nodes from
     /// index `from` of `order`. Returns `None` if they cannot cover it.
-    fn price_of_rest(&self, set: Set, from: usize) -> Option<u64> {
+    /*>>missing_capacity_cost*/ fn price_of_rest(&self, set: Set, from: usize) -> Option<u64> {
         let price = |(resource, by_price): (usize, &Vec<usize>)| {
             let mut missing = self.total[resource].saturating_sub(self.capacity(set, resource));
             let mut price = 0;

@@ -78,7 +78,7 @@ pub fn search(
 }
 
 /// Returns a lower bound on the number of bins. Every item must fit in a bin.
-pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
+/*>>bin_count_lower_bound*/ pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
     let resource_bound = |(resource, &capacity): (usize, &u64)| {
         let sizes: Vec<u64> = items.iter().map(|item| item[resource]).collect();
         martello_toth_bound(capacity, &sizes)
@@ -121,7 +121,7 @@ struct Completion {
     dominators: Vec<Set>,
     bins: Vec<Set>,
     failures: BTreeSet<(usize, Set)>,
-    is_complete: bool,
+    /*>>is_exhaustive*/ is_complete: bool,
 }
 
 impl Completion {
@@ -193,7 +193,8 @@ impl Completion {
         if remaining == 0 {
             return true;
         }
-        if !meter.spend(20 * u64::from(remaining.count_ones())) {
+        // Opening a bin is estimated at 20 steps per remaining item.
+if !meter.spend(20 * u64::from(remaining.count_ones())) {
             self.is_complete = false;
             return false;
         }
@@ -251,7 +252,8 @@ struct OpenBin<'a> {
 impl OpenBin<'_> {
     /// Enumerates the fillings that add items from index `from` on to `contents`.
     fn extend(&mut self, contents: Set, from: usize, available: Vec<u64>, meter: &mut StepMeter) {
-        if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
+        // One call is estimated at 20 steps.
+if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
             return;
         }
         let candidates = self.remaining & u128::MAX.checked_shl(from as u32).unwrap_or(0);

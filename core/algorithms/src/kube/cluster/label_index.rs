@@ -65,7 +65,7 @@ impl LabelIndex {
     }
 
     /// Returns the label value required by `selector` that the fewest templates have.
-    fn rarest<'a>(&self, selector: &'a Selector) -> Option<&'a str> {
+    /*>>rarest_required_value*/ fn rarest<'a>(&self, selector: &'a Selector) -> Option<&'a str> {
         selector.required_values().min_by_key(|value| templates_with(&self.labelled, value).len())
     }
 }

@@ -44,10 +44,10 @@ pub(in crate::kube) struct NodeCapacity {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::kube) enum NodeStatus {
     /// A node that was removed.
-    Gone,
+    /*>>Removed*/ Gone,
     /// A node that is neither cordoned nor has a `NoSchedule` or `NoExecute` taint.
-    Plain,
-    /// A node with a `NoSchedule` or `NoExecute` taint.
+    /*>>Unrestricted*/ Plain,
+    /// A node that has a `NoSchedule` or `NoExecute` taint and is not cordoned.
     Tainted,
     /// A cordoned node, which may also have taints.
     Unschedulable,

@@ -36,7 +36,7 @@ pub struct Policy {
 
 /// The rule for choosing among several scaling policies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Select {
+/*>>SelectPolicy*/ pub enum Select {
     /// The policy that allows the largest change.
     Max,
     /// The policy that allows the smallest change.
@@ -59,7 +59,7 @@ pub struct Behavior {
 impl Behavior {
     /// Returns the Kubernetes default for scaling up: 4 pods or 100 % every 15 s, whichever is
     /// more.
-    pub fn up() -> Self {
+    /*>>default_scale_up*/ pub fn up() -> Self {
         let period = Duration::from_secs(15);
         let policies = vec![
             Policy { kind: PolicyKind::Pods, value: 4, period },
@@ -70,7 +70,7 @@ impl Behavior {
 
     /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation
     /// window of 5 minutes.
-    pub fn down() -> Self {
+    /*>>default_scale_down*/ pub fn down() -> Self {
         let policies =
             vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
         Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
@@ -153,7 +153,7 @@ impl Autoscaler {
         current.max(lowest).min(highest)
     }
 
-    fn limit(&self, now: Time, current: u32, desired: u32) -> u32 {
+    /*>>apply_rate_limits*/ fn limit(&self, now: Time, current: u32, desired: u32) -> u32 {
         let clamp = |limit: i64| u32::try_from(limit.max(0)).unwrap_or(u32::MAX);
         match desired.cmp(&current) {
             std::cmp::Ordering::Greater => {
@@ -171,7 +171,8 @@ impl Autoscaler {
             let start = self.period_start_replicas(now, current, policy);
             match policy.kind {
                 PolicyKind::Pods => start + i64::from(policy.value),
-                PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
+                // Adding 99 rounds the division up.
+PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
             }
         });
         let limit = match self.up.select {
@@ -211,7 +212,7 @@ mod tests {
 
     /// Returns the desired count after each of `recommendations`, applied 15 seconds apart and
     /// starting from `current` pods.
-    fn run(autoscaler: &mut Autoscaler, mut current: u32, recommendations: &[u32]) -> Vec<u32> {
+    /*>>desired_counts*/ fn run(autoscaler: &mut Autoscaler, mut current: u32, recommendations: &[u32]) -> Vec<u32> {
         let mut steps = Vec::new();
         for (index, recommended) in recommendations.iter().enumerate() {
             current =

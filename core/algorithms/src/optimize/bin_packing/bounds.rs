@@ -19,11 +19,11 @@ pub fn martello_toth_bound(capacity: u64, items: &[u64]) -> usize {
 }
 
 /// Returns the L2 bound for `count[i]` items of each kind `i`.
-pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
+/*>>martello_toth_bound_for_counts*/ pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
     let capacity = i128::from(kinds.capacity.max(1));
     let kind = |kind: usize| (i128::from(kinds.size[kind]), i128::from(count[kind]));
     let above_half = kinds.size.partition_point(|&size| size > kinds.capacity - size);
-    let large_count: i128 = (0..above_half).map(|index| kind(index).1).sum();
+    let large_count: i128 = (0..above_half).map(|index| i128::from(count[index])).sum();
     // Lower the threshold one size at a time. `free` is the space beside the large items that can
     // share a bin with an item of that size.
     let mut bound = large_count;
@@ -33,7 +33,7 @@ pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
     for index in above_half..kinds.size.len() {
         let (size, items) = kind(index);
         medium_volume += size * items;
-        while unshared_kinds > 0 && kind(unshared_kinds - 1).0 + size <= capacity {
+        while unshared_kinds > 0 && i128::from(kinds.size[unshared_kinds - 1]) + size <= capacity {
             unshared_kinds -= 1;
             let (size, items) = kind(unshared_kinds);
             free += (capacity - size) * items;

@@ -42,7 +42,7 @@ struct Relaxation {
 
 /// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the
 /// number of bins.
-pub(super) fn round(
+/*>>relax_and_round*/ pub(super) fn round(
     kinds: &ItemKinds,
     best_bins: usize,
     bound: usize,
@@ -85,7 +85,7 @@ fn dive(
     else {
         return false;
     };
-    relaxation.used.order_by(|a, b| b.1.total_cmp(&a.1));
+    relaxation.used.order_by(|(_, a_bins), (_, b_bins)| b_bins.total_cmp(a_bins));
     let initial_len = bins.len();
     // Fix all whole and nearly whole bins at once, without branching.
     let mut fixed_bins = 0;
@@ -113,7 +113,7 @@ fn dive(
         let mut remaining = kinds.clone();
         remaining.take(pattern);
         bins.push(pattern.clone());
-        // Only the last discrepancy is new: the others were tried with a lower limit.
+        // Choosing the pattern at `rank` uses up `rank` of the allowed discrepancies.
         if dive(remaining, max_bins - 1, discrepancies - rank, bins, pool, meter) {
             return true;
         }
@@ -122,7 +122,7 @@ fn dive(
     false
 }
 
-/// Solves the linear relaxation, or returns `None` if the step budget runs out.
+/// Solves the linear relaxation, stopping early at the iteration limit. Returns `None` if the step budget runs out or a knapsack search gives up.
 fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Relaxation> {
     let mut program = Program::new(kinds);
     let mut bound = 0;
@@ -140,7 +140,8 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Re
         let (value, column) = program.best_pattern(&prices, meter)?;
         bound = bound.max(program.farley_bound(&prices, value));
         let bins: f64 = program.multiplicities.iter().sum();
-        if value as f64 <= PRICE_SCALE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
+        // Stop if no pattern is worth more than one bin, or if the bound is reached. The small terms allow for rounding errors.
+if value as f64 <= PRICE_SCALE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
             break;
         }
         pool.push(program.expand_pattern(&column));
@@ -194,7 +195,8 @@ impl<'a> Program<'a> {
     /// Returns the pattern in `pool` with the highest dual value that the remaining items can fill,
     /// if that value exceeds one bin.
     fn best_pooled_pattern(&self, pool: &Pool, meter: &mut StepMeter) -> Option<Pattern> {
-        meter.spend((pool.len() * self.rows.len()) as u64 / 4);
+        // Estimated work: one step per four entries scanned.
+meter.spend((pool.len() * self.rows.len()) as u64 / 4);
         let dual_value = |pattern: &&Pattern| {
             let in_bin = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
             in_bin.zip(&self.prices).map(|(in_bin, price)| in_bin * price).sum::<f64>()
@@ -206,7 +208,8 @@ impl<'a> Program<'a> {
             .iter()
             .filter(fits)
             .map(|pattern| (dual_value(&pattern), pattern))
-            .max_by(|a, b| a.0.total_cmp(&b.0));
+            .max_by(|(a_value, _), (b_value, _)| a_value.total_cmp(b_value));
+        // The margin keeps a rounding error from counting as an improvement.
         let (_, pattern) = best.filter(|(dual_value, _)| *dual_value > 1.0 + 1e-6)?;
         Some(self.rows.iter().map(|&kind| pattern[kind]).collect())
     }
@@ -227,7 +230,8 @@ impl<'a> Program<'a> {
         }
         let steps_left = meter.budget.saturating_sub(meter.steps);
         let found = knapsack(self.kinds.capacity as u64, &weights, &profits, Budget(steps_left));
-        meter.spend(found.steps + 10 * weights.len() as u64);
+        // Setting up the knapsack is estimated at 10 steps per item.
+meter.spend(found.steps + 10 * weights.len() as u64);
         let best = found.optimum()?;
         let mut pattern = vec![0; self.rows.len()];
         for (&row, _) in row_of.iter().zip(&best.answer).filter(|(_, taken)| **taken) {
@@ -246,12 +250,13 @@ impl<'a> Program<'a> {
     }
 
     /// Pivots `column` into the basis. It replaces the pattern whose multiplicity reaches 0 first.
-    fn enter(&mut self, column: Pattern) {
+    /*>>pivot_into_basis*/ fn enter(&mut self, column: Pattern) {
         let dot_with_column = |inverse: &Vec<f64>| {
             inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum()
         };
         let change: Vec<f64> = self.inverse.iter().map(dot_with_column).collect();
         let ratio = |row: &usize| self.multiplicities[*row] / change[*row];
+        // Entries up to 1e-9 are rounding errors, and are not used as pivots.
         let leaving = (0..self.rows.len())
             .filter(|&row| change[row] > 1e-9)
             .min_by(|a, b| ratio(a).total_cmp(&ratio(b)).then(change[*b].total_cmp(&change[*a])));
@@ -284,7 +289,8 @@ impl<'a> Program<'a> {
     }
 
     /// Returns the patterns in use, indexed by item kind, with their multiplicities.
-    fn used(&self) -> Vec<(Pattern, f64)> {
+    /*>>used_patterns*/ fn used(&self) -> Vec<(Pattern, f64)> {
+        // Multiplicities up to 1e-6 are rounding errors.
         let used = self
             .basis
             .iter()

@@ -14,12 +14,18 @@ use std::collections::BTreeSet;
 /// infeasibility.
 const FILLINGS_MAX: usize = 20_000;
 
+/// Estimated steps per item kind for opening a bin.
+const STEPS_PER_KIND: u64 = 20;
+
+/// Estimated steps for one call of `OpenBin::extend`.
+const STEPS_PER_EXTENSION: u64 = 6;
+
 /// Maximum number of memoised failures.
 const FAILURES_MAX: usize = 200_000;
 
 /// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do,
 /// `Some(None)` if they provably do not, and `None` if the search gave up.
-pub(super) fn complete(
+/*>>pack_by_bin_completion*/ pub(super) fn complete(
     kinds: &ItemKinds,
     bins: usize,
     meter: &mut StepMeter,
@@ -50,7 +56,7 @@ struct Completion<'a> {
     /// States known to be infeasible: the number of bins left, and the remaining item counts.
     failures: BTreeSet<(usize, Vec<u32>)>,
     /// Whether the search has been exhaustive so far.
-    is_complete: bool,
+    /*>>is_exhaustive*/ is_complete: bool,
 }
 
 impl Completion<'_> {
@@ -58,7 +64,7 @@ impl Completion<'_> {
     /// in total. Returns whether it succeeded.
     fn fill(&mut self, bins_left: usize, allowed_waste: i64, meter: &mut StepMeter) -> bool {
         let Some(largest) = self.remaining.iter().position(|&count| count > 0) else { return true };
-        if !meter.spend(20 * self.remaining.len() as u64) {
+        if !meter.spend(STEPS_PER_KIND * self.remaining.len() as u64) {
             self.is_complete = false;
             return false;
         }
@@ -123,7 +129,7 @@ impl Completion<'_> {
         if fillings.len() > FILLINGS_MAX {
             self.is_complete = false;
         }
-        fillings.sort_by(|a, b| a.0.cmp(&b.0).then_with(|| b.1.cmp(&a.1)));
+        fillings.sort_by(|(a_waste, a_pattern), (b_waste, b_pattern)| a_waste.cmp(b_waste).then_with(|| b_pattern.cmp(a_pattern)));
         fillings
     }
 }
@@ -142,7 +148,7 @@ struct OpenBin<'a> {
 impl OpenBin<'_> {
     /// Enumerates the fillings that add kinds from index `from` on to a bin with `free` space.
     fn extend(&mut self, from: usize, free: i64, meter: &mut StepMeter) {
-        if self.fillings.len() > FILLINGS_MAX || !meter.spend(6) {
+        if self.fillings.len() > FILLINGS_MAX || !meter.spend(STEPS_PER_EXTENSION) {
             return;
         }
         let kind = from + self.sizes[from..].partition_point(|&size| size > free);
@@ -165,8 +171,7 @@ impl OpenBin<'_> {
         self.contents[kind] = before;
     }
 
-    /// Returns whether a remaining item could be added, or could replace one or two items of no
-    /// greater total size.
+    /// Returns whether a remaining item could be added, or could replace one smaller item or two items of no greater total size.
     fn is_dominated(&self, free: i64) -> bool {
         let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.contents[kind] > 0);
         let can_replace = |larger: i64, removed: i64| removed <= larger && larger - removed <= free;
@@ -208,8 +213,7 @@ mod tests {
         })
     }
 
-    /// Calls `complete` directly, because the linear program would leave it nothing to refute in
-    /// small cases.
+    /// Runs bin completion directly, because the linear program would leave it nothing to refute in small cases.
     #[test]
     fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");

@@ -10,7 +10,7 @@ use super::windows::{Mark, Windows};
 use super::{Schedule, Shop};
 use crate::optimize::StepMeter;
 
-pub(super) enum Verdict {
+/*>>BranchOutcome*/ pub(super) enum Verdict {
     /// No better schedule exists.
     Refuted,
     /// A better schedule was found.
@@ -19,7 +19,7 @@ pub(super) enum Verdict {
     Undecided,
 }
 
-pub(super) struct Branch {
+/*>>BranchingSearch*/ pub(super) struct Branch {
     /// The weight of each machine: 1 plus the number of conflicts on it so far.
     weight: Vec<f64>,
     search_count: u32,
@@ -75,7 +75,7 @@ impl Branch {
         verdict
     }
 
-    /// Returns the next pair of operations to branch on, in the order to try first.
+    /// Returns the next pair of operations to branch on, in the order to try first, or `None` if every pair is ordered.
     fn next_pair(
         &self,
         windows: &Windows,
@@ -129,15 +129,16 @@ mod tests {
             let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else {
                 continue;
             };
-            let before = (job_ready[job], machine_ready[machine]);
-            let end = before.0.max(before.1) + time;
+            let old_job_ready = job_ready[job];
+let old_machine_ready = machine_ready[machine];
+let end = old_job_ready.max(old_machine_ready) + time;
             next_step[job] += 1;
             job_ready[job] = end;
             machine_ready[machine] = end;
             best = best.min(brute_force(jobs, next_step, job_ready, machine_ready));
             next_step[job] -= 1;
-            job_ready[job] = before.0;
-            machine_ready[machine] = before.1;
+            job_ready[job] = old_job_ready;
+            machine_ready[machine] = old_machine_ready;
         }
         if best == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { best }
     }

@@ -9,7 +9,7 @@
 pub(super) const MACHINE_OPERATIONS_MAX: usize = 64;
 
 /// One number for each operation of a machine.
-pub(super) type Row = [i64; MACHINE_OPERATIONS_MAX];
+/*>>OperationTimes*/ pub(super) type Row = [i64; MACHINE_OPERATIONS_MAX];
 
 /// Raises each head in `raised` to the completion time of the sets that must precede the operation.
 /// Returns `false` if some set cannot meet its deadline.

@@ -21,7 +21,7 @@ pub(super) struct Sequence<'a> {
 }
 
 /// The operations that could run next on one machine while a schedule is being built.
-pub(super) struct Ready<'a> {
+/*>>ReadyOperations*/ pub(super) struct Ready<'a> {
     pub(super) operations: &'a [usize],
     /// The time of each operation plus that of all later operations of its job.
     work_left: &'a [i64],
@@ -70,7 +70,7 @@ impl<'a> Sequence<'a> {
     /// Builds an active schedule with the algorithm of Giffler and Thompson (1960). Each step finds
     /// the operation that could end first, and `choose` picks one of the operations that could
     /// start on its machine before that end.
-    pub(super) fn dispatched(shop: &'a Shop, choose: &mut dyn FnMut(&Ready) -> usize) -> Self {
+    /*>>from_dispatch_rule*/ pub(super) fn dispatched(shop: &'a Shop, choose: &mut dyn FnMut(&Ready) -> usize) -> Self {
         let mut work_left = shop.time.clone();
         for operation in (0..shop.len()).rev() {
             work_left[operation] += shop.job_successor(operation).map_or(0, |next| work_left[next]);
@@ -136,7 +136,7 @@ impl<'a> Sequence<'a> {
 
     /// Moves the operation at index `from` in the order of `machine` to index `to`. The caller must
     /// avoid cycles, and call `compute_paths` afterwards.
-    pub(super) fn shift(&mut self, machine: usize, from: usize, to: usize) {
+    /*>>move_operation*/ pub(super) fn shift(&mut self, machine: usize, from: usize, to: usize) {
         let low = from.min(to);
         let high = from.max(to);
         if from < to {
@@ -201,7 +201,7 @@ impl<'a> Sequence<'a> {
         operation.map_or(0, |operation| self.shop.time[operation] + self.tail[operation])
     }
 
-    pub(super) fn schedule(&self) -> Schedule {
+    /*>>to_schedule*/ pub(super) fn schedule(&self) -> Schedule {
         Schedule { starts: self.head.clone() }
     }
 }

@@ -37,10 +37,10 @@ struct Block {
     last: usize,
 }
 
-pub(super) struct Tabu<'a> {
+/*>>TabuSearch*/ pub(super) struct Tabu<'a> {
     shop: &'a Shop,
     /// The move number until which `a` may not be put before `b`, at index `a * shop.len() + b`.
-    forbidden: Vec<u32>,
+    /*>>forbidden_until*/ forbidden: Vec<u32>,
     rng: Rng,
     walks: u32,
 }
@@ -127,6 +127,7 @@ impl<'a> Tabu<'a> {
                 best_makespan = sequence.makespan;
                 *best = sequence.schedule();
             }
+            // Estimated work of one move: 8 steps per operation, plus a fixed overhead.
             let has_budget =
                 meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < step_limit;
             if !has_budget || best_makespan <= bound || moves - lowest_at > STAGNATION_MAX {
@@ -215,7 +216,7 @@ impl<'a> Tabu<'a> {
     }
 
     /// Forbids undoing the reversals that `candidate` makes, for a random tenure.
-    fn forbid_return(&mut self, sequence: &Sequence, candidate: Move, move_number: u32) {
+    /*>>forbid_undo*/ fn forbid_return(&mut self, sequence: &Sequence, candidate: Move, move_number: u32) {
         let until = move_number + TENURE + self.rng.below(u64::from(TENURE) + 1) as u32;
         for (first, second) in swapped_pairs(sequence, candidate) {
             self.forbidden[second * self.shop.len() + first] = until;
@@ -268,7 +269,7 @@ fn is_acyclic(sequence: &Sequence, candidate: Move) -> bool {
 
 /// Estimates the makespan after `candidate` as the longest path through the shifted operations,
 /// assuming that all other times stay the same.
-fn estimate(sequence: &Sequence, candidate: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
+/*>>estimate_makespan*/ fn estimate(sequence: &Sequence, candidate: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
     let shop = sequence.shop;
     let order = &sequence.order[candidate.machine];
     let low = candidate.from.min(candidate.to);

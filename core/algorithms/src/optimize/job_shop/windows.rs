@@ -18,7 +18,7 @@ enum Change {
     Successors(usize, u64),
 }
 
-pub(super) struct Windows<'a> {
+/*>>TimeWindows*/ pub(super) struct Windows<'a> {
     pub(super) shop: &'a Shop,
     /// The time by which all operations must finish.
     horizon: i64,
@@ -39,7 +39,7 @@ pub(super) struct Windows<'a> {
 
 /// A position in the undo log.
 #[derive(Clone, Copy)]
-pub(super) struct Mark(usize);
+/*>>UndoMark*/ pub(super) struct Mark(usize);
 
 impl<'a> Windows<'a> {
     /// Creates windows with no horizon. Returns `None` if a machine has more than
@@ -65,7 +65,8 @@ impl<'a> Windows<'a> {
         let (head, tail) = job_heads_and_tails(shop);
         Some(Self {
             shop,
-            horizon: i64::MAX / 8,
+            // Effectively unlimited, but small enough that sums cannot overflow.
+horizon: i64::MAX / 8,
             head,
             tail,
             successors,
@@ -79,7 +80,7 @@ impl<'a> Windows<'a> {
 
     /// Returns the smallest horizon, at most `upper_bound`, that propagation alone cannot prove
     /// infeasible.
-    pub(super) fn bound(&mut self, upper_bound: i64, meter: &mut StepMeter) -> i64 {
+    /*>>makespan_lower_bound*/ pub(super) fn bound(&mut self, upper_bound: i64, meter: &mut StepMeter) -> i64 {
         let mut low = trivial_bound(self.shop);
         let mut high = upper_bound;
         while low < high {
@@ -95,7 +96,7 @@ impl<'a> Windows<'a> {
         low
     }
 
-    pub(super) fn mark(&self) -> Mark {
+    /*>>undo_mark*/ pub(super) fn mark(&self) -> Mark {
         Mark(self.changes.len())
     }
 
@@ -125,7 +126,7 @@ impl<'a> Windows<'a> {
 
     /// Fixes `first` before `second` on their machine and propagates. Returns `false` if that
     /// conflicts with the horizon.
-    pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut StepMeter) -> bool {
+    /*>>fix_order*/ pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut StepMeter) -> bool {
         self.add_successors(first, 1 << self.position[second]);
         self.enqueue(self.shop.machine[first]);
         let is_feasible = self.raise_head(second, self.head[first] + self.shop.time[first])
@@ -149,7 +150,7 @@ impl<'a> Windows<'a> {
 
     /// Returns whether the order of two operations of one machine is decided.
     #[inline]
-    pub(super) fn is_decided(&self, a: usize, b: usize) -> bool {
+    /*>>is_order_fixed*/ pub(super) fn is_decided(&self, a: usize, b: usize) -> bool {
         self.successors[a] >> self.position[b] & 1 == 1
             || self.successors[b] >> self.position[a] & 1 == 1
     }
@@ -207,7 +208,8 @@ impl<'a> Windows<'a> {
             self.is_pending[machine] = false;
             if is_feasible {
                 let count = self.shop.by_machine[machine].len() as u64;
-                meter.spend(4 * count * count + 40);
+                // Estimated work: quadratic in the machine's operations, plus a fixed overhead.
+meter.spend(4 * count * count + 40);
                 is_feasible = self.propagate_machine(machine);
                 if !is_feasible {
                     self.conflict_machine = Some(machine);
@@ -227,14 +229,14 @@ impl<'a> Windows<'a> {
         let mut tail = [0; MACHINE_OPERATIONS_MAX];
         let mut time = [0; MACHINE_OPERATIONS_MAX];
         let mut deadline = [0; MACHINE_OPERATIONS_MAX];
-        let mut release = [0; MACHINE_OPERATIONS_MAX];
+        let mut reversed_deadline = [0; MACHINE_OPERATIONS_MAX];
         let mut predecessors = [0_u64; MACHINE_OPERATIONS_MAX];
         for (position, &operation) in operations.iter().enumerate() {
             head[position] = self.head[operation];
             tail[position] = self.tail[operation];
             time[position] = shop.time[operation];
             deadline[position] = self.horizon - tail[position];
-            release[position] = self.horizon - head[position];
+            reversed_deadline[position] = self.horizon - head[position];
             let mut successors = self.successors[operation];
             while successors != 0 {
                 predecessors[successors.trailing_zeros() as usize] |= 1 << position;
@@ -262,7 +264,7 @@ impl<'a> Windows<'a> {
             ));
         }
         raise_heads(by_head, &head, &deadline, &time, &mut raised_head)
-            && raise_heads(by_tail, &tail, &release, &time, &mut raised_tail)
+            && raise_heads(by_tail, &tail, &reversed_deadline, &time, &mut raised_tail)
             && operations.iter().enumerate().all(|(position, &operation)| {
                 self.raise_head(operation, raised_head[position])
                     && self.raise_tail(operation, raised_tail[position])

@@ -27,7 +27,7 @@ type Items = u128;
 /// An amount for each resource.
 type Amounts = [u64; RESOURCES_MAX];
 
-pub(super) struct Packing {
+/*>>PackingProblem*/ pub(super) struct Packing {
     capacity: Vec<Amounts>,
     /// The demand of each item, largest first.
     items: Vec<Amounts>,
@@ -87,8 +87,9 @@ impl Packing {
             return Some(None);
         }
         meter.spend((nodes.len() * self.items.len()) as u64);
-        for _ in 0..2 {
-            nodes.reverse();
+        // Try the largest nodes first, and then the smallest first.
+for _ in 0..2 {
+nodes.reverse();
             if let Some(contents) = self.first_fit(&nodes) {
                 return Some(Some(self.node_of(&nodes, &contents)));
             }
@@ -203,7 +204,8 @@ impl Attempt<'_> {
         allowed_waste: Amounts,
         meter: &mut StepMeter,
     ) -> bool {
-        if !meter.spend(10 + u64::from(candidates.count_ones()) / 2) {
+        // Estimated work: a fixed overhead, plus one step per two candidates.
+if !meter.spend(10 + u64::from(candidates.count_ones()) / 2) {
             self.gave_up = true;
             return false;
         }

@@ -6,14 +6,14 @@ use switchyard_algorithms::kube::{
 };
 
 /// A pod to schedule, and the cluster to check it against.
-pub struct Naive<'a> {
+/*>>NaiveScheduler*/ pub struct Naive<'a> {
     pub cluster: &'a Cluster,
     pub pod: &'a PodTemplate,
 }
 
 impl Naive<'_> {
     /// Returns the status from the first filter that rejects `node`, or `Status::Fits`.
-    pub fn verdict(&self, node: NodeId) -> Status {
+    /*>>filter_status*/ pub fn verdict(&self, node: NodeId) -> Status {
         let spec = self.cluster.node(node).expect("it is there");
         if spec.unschedulable
             || !self.matches_node_name(spec)
@@ -108,6 +108,7 @@ impl Naive<'_> {
                 }
             }
             let highest = victims.iter().map(priority).max().unwrap_or(i32::MIN);
+            // Priorities are measured from `i32::MIN`, so that no victim lowers the sum.
             let sum: i64 = victims.iter().map(|pod| i64::from(priority(pod)) + (1 << 31)).sum();
             let earliest = victims
                 .iter()

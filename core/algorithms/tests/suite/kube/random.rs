@@ -10,7 +10,7 @@ use switchyard_base::rng::Rng;
 
 /// The scheduling features that the generated pods use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shape {
+/*>>PodFeatures*/ pub enum Shape {
     /// Only resource requests.
     Resources,
     /// Resource requests, node labels, tolerations and images.
@@ -81,9 +81,10 @@ impl ActionGenerator {
         generator
     }
 
-    pub fn step(&mut self) -> Action {
+    /*>>next_action*/ pub fn step(&mut self) -> Action {
         let id = NodeId(self.below(self.nodes.max(1)));
-        match self.below(40) {
+        // Start with 6 nodes. After that, each arm's share of the 40 values is its probability.
+match self.below(40) {
             _ if self.nodes < 6 => self.add(),
             0 => self.add(),
             1 => Action::Update(id, self.node(id.0)),

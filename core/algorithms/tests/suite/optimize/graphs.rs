@@ -45,7 +45,7 @@ proptest! {
     #![proptest_config(config(500))]
 
     #[test]
-    fn schedules_of_graphs_respect_needs_and_processors((time, edges) in dag()) {
+    fn dag_schedules_respect_dependencies_and_processors((time, edges) in dag()) {
         let dag = Dag::new(time.clone(), &edges).unwrap();
         let total_time = |processor: usize| time.iter().map(|time| time[processor]).sum::<u64>();
         for schedule in [dag.heft(), dag.cpop()] {
@@ -62,7 +62,7 @@ proptest! {
     }
 
     #[test]
-    fn every_rule_maps_every_task_and_none_loses_time(
+    fn every_rule_maps_every_task_without_idle_time(
         (time, ready) in (1..5_usize).prop_flat_map(|machines| (vec(vec(0..20_u64, machines), 0..9), vec(0..9_u64, machines)))
     ) {
         let rules = [
@@ -80,7 +80,7 @@ proptest! {
     }
 
     #[test]
-    fn everything_starts_after_what_it_needs_or_a_cycle_is_shown(
+    fn start_order_respects_dependencies_or_reports_a_cycle(
         needs in (1..7_usize).prop_flat_map(|count| vec(vec(0..count, 0..3), count))
     ) {
         match start_order(&needs) {
@@ -148,7 +148,7 @@ fn heft_and_cpop_match_the_published_example() {
 }
 
 #[test]
-fn tasks_that_need_each_other_have_no_schedule() {
+fn cyclic_dependencies_are_rejected() {
     let time = vec![vec![1]; 3];
     assert_eq!(Dag::new(time.clone(), &[(0, 1, 0), (1, 2, 0), (2, 1, 0)]), Err(Cycle(vec![1, 2])));
     assert_eq!(Dag::new(time, &[(2, 2, 0)]), Err(Cycle(vec![2])));

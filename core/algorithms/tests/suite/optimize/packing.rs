@@ -71,14 +71,14 @@ fn brute_force_makespan(lengths: &[u64], loads: &mut [u64]) -> u64 {
 }
 
 /// Generates a bin capacity with `resources` dimensions, and items that each fit in it.
-fn vectors(resources: usize, items: usize) -> impl Strategy<Value = (Vec<u64>, Vec<Vec<u64>>)> {
+/*>>capacity_and_items*/ fn vectors(resources: usize, items: usize) -> impl Strategy<Value = (Vec<u64>, Vec<Vec<u64>>)> {
     vec(1..24_u64, resources).prop_flat_map(move |capacity| {
         let item: Vec<_> = capacity.iter().map(|&capacity| 0..=capacity).collect();
         (proptest::strategy::Just(capacity), vec(item, 0..items))
     })
 }
 
-fn is_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
+/*>>is_valid_packing*/ fn is_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
     bin_of.len() == items.len()
         && (0..bins(bin_of)).all(|bin| {
             (0..capacity.len()).all(|resource| {
@@ -125,7 +125,7 @@ proptest! {
     }
 
     #[test]
-    fn a_search_for_bins_that_gives_up_has_a_packing_and_a_bound((capacity, items) in vectors(1, 25), steps in 0..20_000_u64) {
+    fn bin_packing_out_of_budget_returns_a_packing_and_a_bound((capacity, items) in vectors(1, 25), steps in 0..20_000_u64) {
         let optimum = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap().bound;
         let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget(steps)).unwrap();
         let best = found.best.as_ref().unwrap();
@@ -216,6 +216,7 @@ fn next_and_worst_fit_can_need_nearly_twice_the_bins() {
 /// packing.
 #[test]
 fn bins_without_any_waste_are_found() {
+    // A multiplicative congruential generator.
     let mut state = 7_u64;
     let mut draw = |below: u64| {
         state = state * 1_103_515_245 % 2_147_483_647;

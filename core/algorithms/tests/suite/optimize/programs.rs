@@ -24,7 +24,7 @@ fn subset_sums(values: &[u64]) -> Vec<u64> {
 
 /// Returns the minimum cost of assigning each row a distinct column outside the bit set `used`, by
 /// brute force.
-fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
+/*>>brute_force_assignment_cost*/ fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
     let Some((row, rest)) = cost.split_first() else { return 0 };
     let free = (0..row.len()).filter(|column| used >> column & 1 == 0);
     free.map(|column| row[column] + cheapest(rest, used | 1 << column))
@@ -100,8 +100,8 @@ proptest! {
     ) {
         // In mode 0, profits correlate with weights, so many items have nearly the same profit per
         // weight.
-        let weights: Vec<u64> = items.iter().map(|item| item.0).collect();
-        let profits: Vec<u64> = items.iter().map(|item| if profit_mode == 0 { item.0 + 3 } else { item.1 }).collect();
+        let weights: Vec<u64> = items.iter().map(|&(weight, _)| weight).collect();
+        let profits: Vec<u64> = items.iter().map(|&(weight, profit)| if profit_mode == 0 { weight + 3 } else { profit }).collect();
         let capacity = weights.iter().sum::<u64>() * percent / 100;
         let (weight_of, profit_of) = (subset_sums(&weights), subset_sums(&profits));
         let expected = weight_of.iter().zip(&profit_of).filter(|(weight, _)| **weight <= capacity).map(|(_, profit)| *profit).max();
@@ -197,6 +197,7 @@ fn knapsack_handles_huge_and_zero_capacities() {
 /// nothing.
 #[test]
 fn subset_sums_are_found() {
+    // A multiplicative congruential generator supplies the weights.
     let mut weight = 123_456_789_u64;
     let weights: Vec<u64> = std::iter::repeat_with(|| {
         weight = weight * 1_103_515_245 % 2_147_483_647;

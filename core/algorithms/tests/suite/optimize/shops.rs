@@ -58,7 +58,7 @@ fn is_valid(machines: usize, jobs: &Jobs, starts: &[Vec<u64>]) -> bool {
     busy.iter_mut().all(|busy| {
         busy.retain(|(start, end)| start < end);
         busy.sort_unstable();
-        busy.windows(2).all(|pair| pair[0].1 <= pair[1].0)
+        busy.windows(2).all(|pair| matches!(pair, [(_, end), (next_start, _)] if end <= next_start))
     })
 }
 
@@ -82,7 +82,7 @@ proptest! {
     fn job_shop_out_of_budget_returns_a_schedule_and_a_bound(
         jobs in vec(vec(1..99_u64, 5), 5..8), shifts in vec(0..5_usize, 8), steps in 0..400_000_u64
     ) {
-        // Every job visits all machines, each in an order of its own.
+        // Every job visits all 5 machines, in a rotated ascending or descending order.
         let order = |shift: usize, step: usize| if shift < 3 { (step + shift) % 5 } else { (9 - step + shift) % 5 };
         let job = |(job, &shift): (&Vec<u64>, &usize)| {
             job.iter().enumerate().map(|(step, &time)| Operation { machine: order(shift, step), time }).collect()
