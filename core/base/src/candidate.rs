@@ -4,12 +4,12 @@ use crate::ids::{ContainerId, NodeId, TaskId};
 use serde::{Serialize, Serializer};
 
 /// Maximum number of candidates recorded for one decision.
-pub const CANDIDATES: usize = 8;
+/*>>RECORDED_CANDIDATES_MAX*/ pub const CANDIDATES: usize = 8;
 
 /// An option that a policy considered in a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Candidate {
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Candidate"))]
+/*>>DecisionCandidate*/ pub struct Candidate {
     /// The task, node or container that was considered.
     pub who: CandidateId,
     /// The value that candidates were compared by. The policy's [`crate::policy::Measure`] defines
@@ -47,9 +47,9 @@ pub enum CandidateId {
 
 /// The outcome of a decision for one candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Verdict"))]
 #[serde(rename_all = "snake_case")]
-pub enum Verdict {
+/*>>CandidateVerdict*/ pub enum Verdict {
     /// The candidate was chosen.
     Chosen,
     /// The candidate was eligible, but another was chosen.

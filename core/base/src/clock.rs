@@ -12,11 +12,11 @@ use std::ops::{Add, AddAssign, Sub, SubAssign};
 use std::str::FromStr;
 
 /// Microseconds in one second.
-pub const SECOND: u64 = 1_000_000;
+/*>>MICROS_PER_SECOND*/ pub const SECOND: u64 = 1_000_000;
 
 /// The longest time allowed in a scenario, in microseconds: about 285 years, so that the sum of two
 /// times never overflows.
-pub const LONGEST: u64 = 9_000_000_000_000_000;
+/*>>LONGEST_MICROS*/ pub const LONGEST: u64 = 9_000_000_000_000_000;
 
 /// A point in simulated time, in microseconds since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -126,7 +126,7 @@ impl Sum for Duration {
 
 /// An error from parsing a time or duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadDuration {
+/*>>ParseDurationError*/ pub struct BadDuration {
     text: String,
     is_too_long: bool,
 }
@@ -135,7 +135,8 @@ impl BadDuration {
     /// Creates the error for `text`. `secs` is its value in seconds, if it could be parsed.
     fn new(text: &str, secs: Option<f64>) -> Self {
         Self {
-            text: text.chars().take(40).collect(),
+            // The message quotes only the start of a long text.
+text: text.chars().take(40).collect(),
             is_too_long: secs.is_some_and(|secs| secs > 0.0),
         }
     }
@@ -161,7 +162,7 @@ impl fmt::Display for BadDuration {
 impl std::error::Error for BadDuration {}
 
 /// Returns the number of seconds in the time unit `name`, which must be in lower case.
-pub fn unit(name: &str) -> Option<f64> {
+/*>>seconds_per_unit*/ pub fn unit(name: &str) -> Option<f64> {
     Some(match name {
         "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => 1e-6,
         "ms" | "msec" | "millisecond" | "milliseconds" => 1e-3,
@@ -181,7 +182,7 @@ type Term = (f64, Option<f64>);
 /// If there are several terms, each needs a smaller unit than the previous one, so `1h30` and
 /// `1m 5m` are rejected.
 #[doc(hidden)]
-pub fn sum_of_terms(
+/*>>parse_compound_seconds*/ pub fn sum_of_terms(
     text: &str,
     default_unit: f64,
     parse_term: &dyn Fn(&str) -> Option<Term>,
@@ -242,8 +243,7 @@ impl FromStr for Time {
 }
 
 impl fmt::Display for Duration {
-    /// Formats the duration in the shortest exact form: `0s`, `250us`, `12.5ms`, `1.5s`, and
-    /// seconds for anything longer.
+    /// Formats the duration exactly, in the largest of `us`, `ms` and `s` that does not exceed it: `250us`, `12.5ms`, `1.5s`, `3600s`. Zero is `0s`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, size, mut digits) = match self.0 {
             0 => return f.write_str("0s"),

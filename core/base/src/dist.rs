@@ -43,7 +43,7 @@ enum Shape {
     Skewed(Skewed),
 }
 
-/// The long-tailed distributions, whose sampling code is too large to inline with the others.
+/// The distributions whose sampling code is too large to inline with the others: the long-tailed ones, and every [`ServiceTime`].
 #[derive(Clone, Debug)]
 enum Skewed {
     Lognormal { mu: f64, sigma: f64 },
@@ -120,13 +120,13 @@ impl Skewed {
 
 /// Rounds `length` to whole microseconds, capped at [`LONGEST`].
 #[inline]
-fn micros(length: f64) -> Duration {
+/*>>round_to_duration*/ fn micros(length: f64) -> Duration {
     Duration(((length + 0.5) as i64 as u64).min(LONGEST))
 }
 
 /// Draws a standard normal variable by Marsaglia's polar method. The second value is discarded so
 /// that no state is needed.
-fn normal(rng: &mut Rng) -> f64 {
+/*>>sample_standard_normal*/ fn normal(rng: &mut Rng) -> f64 {
     loop {
         let x = 2.0 * rng.unit() - 1.0;
         let y = 2.0 * rng.unit() - 1.0;
@@ -204,11 +204,10 @@ impl Distribution {
 /// Minimum Pareto shape, which gives the heaviest tail. Below it, nearly every draw is [`LONGEST`].
 const SHAPE_MIN: f64 = 0.01;
 
-/// The name of an invalid parameter and a message with what was expected. The name is empty if
-/// there is only one parameter.
+/// The name of an invalid parameter and a message with what was expected. The name is empty if the distribution has no named parameters.
 pub type Fault = (&'static str, String);
 
-fn fault(param: &'static str, message: String) -> Result<(), Fault> {
+/*>>param_error*/ fn fault(param: &'static str, message: String) -> Result<(), Fault> {
     Err((param, message))
 }
 
@@ -228,7 +227,7 @@ fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
     }
 }
 
-fn check_bounds(param: &'static str, length: Duration) -> Result<(), Fault> {
+/*>>check_not_too_long*/ fn check_bounds(param: &'static str, length: Duration) -> Result<(), Fault> {
     if length.0 <= LONGEST {
         Ok(())
     } else {
@@ -250,7 +249,7 @@ mod tests {
 
     /// Returns the Kolmogorov-Smirnov distance between the empirical distribution of `draws` and
     /// `cdf`.
-    fn distance(mut draws: Vec<f64>, cdf: impl Fn(f64) -> f64) -> f64 {
+    /*>>kolmogorov_smirnov_distance*/ fn distance(mut draws: Vec<f64>, cdf: impl Fn(f64) -> f64) -> f64 {
         draws.sort_by(f64::total_cmp);
         let n = draws.len() as f64;
         let gaps = draws.iter().enumerate().map(|(below, &x)| {
@@ -264,14 +263,14 @@ mod tests {
         Duration::from_secs_f64(secs).unwrap()
     }
 
-    fn exponential(mean: f64, x: f64) -> f64 {
+    /*>>exponential_cdf*/ fn exponential(mean: f64, x: f64) -> f64 {
         1.0 - libm::exp(-x / mean)
     }
 
     /// A distribution with its mean, its variance and its distribution function, all in seconds.
     type Theory = (Distribution, f64, f64, fn(f64) -> f64);
 
-    fn theory() -> Vec<Theory> {
+    /*>>reference_distributions*/ fn theory() -> Vec<Theory> {
         vec![
             (Distribution::Exponential { mean: secs(2.0) }, 2.0, 4.0, |x| exponential(2.0, x)),
             (Distribution::Uniform { low: secs(1.0), high: secs(4.0) }, 2.5, 0.75, |x| {

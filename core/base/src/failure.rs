@@ -55,7 +55,7 @@ impl Failure {
 
     /// Returns whether this failure may be retried. Client-side rejections are not, nor are
     /// failures for which another attempt is useless.
-    pub fn is_retried(self) -> bool {
+    /*>>is_retryable*/ pub fn is_retried(self) -> bool {
         let is_client_side =
             matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);
         !is_client_side && !matches!(self, Self::Deadline | Self::Quarantined | Self::Cancelled)

@@ -7,11 +7,11 @@ use crate::hint::hint;
 use std::collections::BTreeMap;
 
 /// Maximum number of edges in a graph.
-pub const EDGES: usize = 1_000_000;
+/*>>DEPENDENCIES_MAX*/ pub const EDGES: usize = 1_000_000;
 
 /// An error in the dependency list (`after`) of a vertex.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault {
+/*>>DependencyError*/ pub struct Fault {
     /// Index of the vertex.
     pub vertex: usize,
     /// Description of the error.
@@ -106,7 +106,10 @@ impl Graph {
         let order = topological_order(&predecessors, &successors);
         if order.len() < vertices.len() {
             let cycle = find_cycle(&predecessors, &order);
-            let name = |vertex: &u32| vertices[*vertex as usize].0.unwrap_or_default().to_owned();
+            let name = |vertex: &u32| {
+let (name, _) = vertices[*vertex as usize];
+name.unwrap_or_default().to_owned()
+};
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(
                 cycle[0] as usize,
@@ -131,17 +134,17 @@ impl Graph {
     }
 
     /// Returns the direct predecessors of `vertex`, which it waits for.
-    pub fn before(&self, vertex: usize) -> &[u32] {
+    /*>>predecessors*/ pub fn before(&self, vertex: usize) -> &[u32] {
         self.predecessors.get(vertex)
     }
 
     /// Returns the direct successors of `vertex`, which wait for it.
-    pub fn after(&self, vertex: usize) -> &[u32] {
+    /*>>successors*/ pub fn after(&self, vertex: usize) -> &[u32] {
         self.successors.get(vertex)
     }
 
     /// Returns the vertices in topological order, with ties broken by the lowest index.
-    pub fn order(&self) -> &[u32] {
+    /*>>topological_order*/ pub fn order(&self) -> &[u32] {
         &self.order
     }
 
@@ -181,7 +184,7 @@ impl Graph {
 
     /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if
     /// it has none.
-    pub fn levels(&self) -> Vec<u32> {
+    /*>>depths*/ pub fn levels(&self) -> Vec<u32> {
         let mut levels = vec![0; self.len()];
         for vertex in &self.order {
             let predecessors = self.before(*vertex as usize).iter();

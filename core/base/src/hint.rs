@@ -2,7 +2,7 @@
 
 /// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none
 /// is close. One edit is allowed per three letters of the candidate, and two at most.
-pub fn hint(word: &str, candidates: &[&str]) -> String {
+/*>>spelling_hint*/ pub fn hint(word: &str, candidates: &[&str]) -> String {
     nearest_word(word, candidates)
         .map(|candidate| format!(" (did you mean {candidate:?}?)"))
         .unwrap_or_default()
@@ -11,7 +11,7 @@ pub fn hint(word: &str, candidates: &[&str]) -> String {
 /// Returns the candidate that [`hint`] would suggest.
 #[doc(hidden)]
 pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
-    // A word this long is more than two edits from every candidate.
+    // Skip very long words, which are costly to compare and unlikely to be close to a candidate.
     if word.len() > 64 {
         return None;
     }
@@ -22,12 +22,12 @@ pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
 }
 
 /// Truncates `text` to 40 characters and an ellipsis, for quoting in a message.
-pub fn short(text: &str) -> String {
+/*>>truncate_for_message*/ pub fn short(text: &str) -> String {
     cut(text, 40)
 }
 
 /// Returns the first `max_chars` characters of `text`, followed by `...` if there were more.
-pub fn cut(text: &str, max_chars: usize) -> String {
+/*>>truncate_chars*/ pub fn cut(text: &str, max_chars: usize) -> String {
     match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}...", &text[..end]),
         None => text.to_owned(),

@@ -114,14 +114,14 @@ impl Resources {
     }
 
     /// Subtracts `need`. The caller must have checked [`Resources::fits`].
-    pub fn take(&mut self, need: &Self) {
+    /*>>reserve*/ pub fn take(&mut self, need: &Self) {
         self.cpu -= need.cpu;
         self.memory -= need.memory;
         self.disk -= need.disk;
     }
 
     /// Adds the `released` resources.
-    pub fn give(&mut self, released: &Self) {
+    /*>>release*/ pub fn give(&mut self, released: &Self) {
         self.cpu += released.cpu;
         self.memory += released.memory;
         self.disk += released.disk;

@@ -21,10 +21,10 @@ pub type Interpreter = fn(Request<'_>) -> Reply;
 
 /// The deadline of a task without one, in seconds: after the end of every run. It is finite,
 /// because Rhai compares real numbers by their relative difference, which infinity does not have.
-pub const NEVER: f64 = 1e10;
+/*>>NO_DEADLINE_SECONDS*/ pub const NEVER: f64 = 1e10;
 
 /// Maximum number of lines of script output that a run retains.
-pub const PRINTED_MAX: usize = 1_000;
+/*>>PRINTED_LINES_MAX*/ pub const PRINTED_MAX: usize = 1_000;
 
 static INSTALLED: OnceLock<Interpreter> = OnceLock::new();
 
@@ -34,7 +34,7 @@ pub fn install(interpreter: Interpreter) {
 }
 
 /// Passes a request to the installed interpreter.
-pub fn ask(request: Request<'_>) -> Reply {
+/*>>run_request*/ pub fn ask(request: Request<'_>) -> Reply {
     match INSTALLED.get() {
         Some(interpreter) => interpreter(request),
         None => Reply::Failed(Fault::new(0, "this program cannot run scripts")),
@@ -168,13 +168,13 @@ pub struct CallResult {
     pub operations: u64,
     /// Whether the call read its last argument. A queue's sort key that does not read `now` stays
     /// valid while its task waits.
-    pub read_last: bool,
+    /*>>read_last_argument*/ pub read_last: bool,
 }
 
 /// A value of a script.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub enum Datum {
+/*>>ScriptValue*/ pub enum Datum {
     Unit,
     Flag(bool),
     Integer(i64),
@@ -269,7 +269,7 @@ impl RecordKind {
 /// An error in a script.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Fault {
+/*>>ScriptError*/ pub struct Fault {
     /// Line number, counted from 1; 0 for an error about the whole script.
     pub line: u32,
     /// Column in characters, counted from 1; 0 for an error about the whole line.
@@ -287,7 +287,7 @@ impl Fault {
     }
 
     /// Returns the message followed by the suggestion, if there is one.
-    pub fn sentence(&self) -> String {
+    /*>>message_with_suggestion*/ pub fn sentence(&self) -> String {
         let hint =
             self.fix.as_ref().map(|(_, suggestion)| format!(" (did you mean {suggestion:?}?)"));
         self.message.clone() + &hint.unwrap_or_default()
@@ -295,7 +295,7 @@ impl Fault {
 
     /// Returns this error with `suggestion`, if any, as the replacement for `misspelt`.
     #[must_use]
-    pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
+    /*>>with_suggestion*/ pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
         Self {
             fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())),
             ..self

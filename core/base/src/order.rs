@@ -18,14 +18,14 @@ use std::collections::BinaryHeap;
 /// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
 /// first, which instantiates the standard sort at each call site.
 pub trait Gather: Iterator + Sized {
-    fn gather<C: Default + Extend<Self::Item>>(self) -> C {
+    /*>>collect_by_insertion*/ fn gather<C: Default + Extend<Self::Item>>(self) -> C {
         let mut collection = C::default();
         collection.extend(self);
         collection
     }
 
     /// Collects `Result` items, stopping at the first error.
-    fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
+    /*>>try_collect_by_insertion*/ fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
     where
         Self: Iterator<Item = Result<T, E>>,
     {
@@ -109,7 +109,7 @@ pub type QueueKey = (i64, Time, TaskId);
 
 /// Sorts pairs of a key and its original index in descending order, so the task served last comes
 /// first.
-pub fn sort_last_first(entries: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
+/*>>sort_descending*/ pub fn sort_last_first(entries: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
     let mut entries = BinaryHeap::from(entries).into_sorted_vec();
     entries.reverse();
     entries

@@ -23,7 +23,7 @@ pub use self::EventQueue as Pending;
 /// The tie-breaking order of events that are due at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
-pub enum Rank {
+/*>>EventRank*/ pub enum Rank {
     /// An action of a user or a script.
     Input = 0,
     /// The end of a slice, for disciplines that queue the preempted task before one that arrives at
@@ -152,7 +152,7 @@ impl<T: Copy> EventQueue<T> {
     /// in the order of their due times.
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
+    /*>>push_to_lane*/ pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
         let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
         // The new entry has the same rank as the others and is newer, so only times need comparing.
         let is_later = |other: &Entry<T>| other.at > at.0;
@@ -172,7 +172,7 @@ impl<T: Copy> EventQueue<T> {
 
     /// Removes every entry that holds `item` and has no [`TimerId`]. This scans all entries.
     #[doc(hidden)]
-    pub fn withdraw(&mut self, item: T)
+    /*>>remove_matching*/ pub fn withdraw(&mut self, item: T)
     where
         T: PartialEq,
     {
@@ -185,7 +185,7 @@ impl<T: Copy> EventQueue<T> {
 
     /// Adds a cancellable item. At most 16 million of them may be pending at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
+    /*>>set_timer*/ pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free_slots.pop().unwrap_or_else(|| {
             self.owners.push(SlotOwner::default());
             (self.owners.len() - 1) as u32
@@ -203,7 +203,7 @@ impl<T: Copy> EventQueue<T> {
     /// move in the heap until it reaches the top.
     #[doc(hidden)]
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
+    /*>>reset_timer*/ pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
         let Some(queued) =
             self.owner(id).filter(|owner| owner.queued_at <= at.0).map(|owner| owner.queued_order)
         else {
@@ -228,7 +228,8 @@ impl<T: Copy> EventQueue<T> {
         self.free_slot(id.0);
         self.len -= 1;
         self.cancelled_count += 1;
-        if self.cancelled_count > 8 && self.cancelled_count * 2 > self.heap.len() {
+        // Rebuild the heap once most of it is cancelled. For 8 entries or fewer that is not worthwhile.
+if self.cancelled_count > 8 && self.cancelled_count * 2 > self.heap.len() {
             self.sweep();
         } else if self.heap.top().is_some_and(|top| top.order == queued) {
             self.settle_top();
@@ -262,7 +263,7 @@ impl<T: Copy> EventQueue<T> {
     /// Removes and returns the entry that [`EventQueue::peek`] just found. Panics if `peek`
     /// returned `None`.
     #[inline]
-    pub fn pop_seen(&mut self) -> (Time, T) {
+    /*>>pop_peeked*/ pub fn pop_seen(&mut self) -> (Time, T) {
         self.len -= 1;
         if let Some(first) = self.peeked_lane.and_then(|lane| self.lanes[lane as usize].advance()) {
             return (Time(first.at), first.item);
@@ -331,7 +332,7 @@ impl<T: Copy> EventQueue<T> {
 
     /// Removes all cancelled entries.
     #[inline(never)]
-    fn sweep(&mut self) {
+    /*>>remove_cancelled*/ fn sweep(&mut self) {
         let owners = &self.owners;
         self.heap.retain(|entry| {
             owners.get(slot_of(entry.order)).is_none_or(|owner| owner.queued_order == entry.order)
@@ -387,14 +388,13 @@ mod tests {
                     let at = rng.below(1_000) + u64::from(item) / 10;
                     ids[index].1 = pending.reset(id, Time(at), rank_of(earlier), earlier);
                     assert!(!pending.cancel(id), "a timer that is reset has a new id");
-                    alive.retain(|entry| entry.1 != earlier);
+                    alive.retain(|&(_, queued)| queued != earlier);
                     alive.push(((at, rank_of(earlier)), earlier));
                 }
                 7 => {
                     let earlier = item.saturating_sub(rng.below(50) as u32);
                     pending.withdraw(earlier);
-                    alive.retain(|entry| {
-                        entry.1 != earlier || ids.iter().any(|(item, _)| *item == earlier)
+                    alive.retain(|&(_, queued)| { queued != earlier || ids.iter().any(|(item, _)| *item == earlier)
                     });
                 }
                 0..=2 => {
@@ -405,8 +405,8 @@ mod tests {
                 }
                 3 if !ids.is_empty() => {
                     let (item, id) = ids.swap_remove(rng.below(ids.len() as u64) as usize);
-                    assert_eq!(pending.cancel(id), alive.iter().any(|entry| entry.1 == item));
-                    alive.retain(|entry| entry.1 != item);
+                    assert_eq!(pending.cancel(id), alive.iter().any(|&(_, queued)| queued == item));
+                    alive.retain(|&(_, queued)| queued != item);
                     assert!(!pending.cancel(id), "a timer is cancelled once");
                 }
                 _ => {

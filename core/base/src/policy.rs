@@ -81,7 +81,7 @@ pub struct Entry<T: ?Sized> {
 
 /// The meaning of the scores in the explanation of a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Measure {
+/*>>ScoreUnit*/ pub enum Measure {
     /// A point in time, microseconds.
     Time,
     /// A length of time, microseconds.
@@ -190,7 +190,7 @@ impl<F: Family> Policy<F> {
     }
 
     /// Returns the index of the parameter `key`, or an error that lists the valid keys.
-    fn position(&self, key: &str) -> Result<usize, String> {
+    /*>>param_index*/ fn position(&self, key: &str) -> Result<usize, String> {
         let params = self.entry().params;
         params.iter().position(|param| param.key == key).ok_or_else(|| {
             let valid_keys: Vec<_> = params.iter().map(|param| param.key).collect();
@@ -280,8 +280,7 @@ impl<F: Family> fmt::Debug for Policy<F> {
 }
 
 impl<F: Family> Serialize for Policy<F> {
-    /// Serializes the bare key if there are no parameters to write, and otherwise
-    /// `{key: {param: value, ...}}`.
+    /// Serializes a scripted policy as `{script: ...}`. Any other policy is its bare key if there are no parameters to write, and otherwise `{key: {param: value, ...}}`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if let Some(script) = self.script() {
             return serializer.collect_map([(script::KEY, script)]);

@@ -12,11 +12,12 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 pub struct Rng(Xoshiro256PlusPlus);
 
 /// The offset basis of FNV-1a.
-pub(crate) const FNV_START: u64 = 0xcbf2_9ce4_8422_2325;
+/*>>FNV_OFFSET_BASIS*/ pub(crate) const FNV_START: u64 = 0xcbf2_9ce4_8422_2325;
 
 /// Performs one step of FNV-1a.
 pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
-    (hash ^ part).wrapping_mul(0x0000_0100_0000_01b3)
+    const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
+(hash ^ part).wrapping_mul(FNV_PRIME)
 }
 
 impl Rng {
@@ -31,21 +32,22 @@ impl Rng {
     /// Creates a stream determined only by `seed` and `key`, such as a location and a time,
     /// regardless of earlier draws.
     #[inline(never)]
-    pub fn at(seed: u64, key: [u64; 2]) -> Self {
+    /*>>from_key*/ pub fn at(seed: u64, key: [u64; 2]) -> Self {
         let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
         key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.bits() ^ part))
     }
 
     /// Returns 64 random bits.
     #[inline]
-    pub fn bits(&mut self) -> u64 {
+    /*>>next_u64*/ pub fn bits(&mut self) -> u64 {
         self.0.next_u64()
     }
 
     /// Returns a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
     #[inline]
-    pub fn unit(&mut self) -> f64 {
-        (self.bits() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
+    /*>>next_f64*/ pub fn unit(&mut self) -> f64 {
+        // The top 53 bits, divided by 2⁵³.
+(self.bits() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
     }
 
     /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not

@@ -22,7 +22,7 @@ use std::borrow::Cow;
 /// A source position. Line and column count from 1, and are 0 for a value that is not from the
 /// text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Mark {
+/*>>SourcePosition*/ pub struct Mark {
     pub line: u32,
     pub column: u32,
 }
@@ -85,7 +85,7 @@ impl<'a> Node<'a> {
 
     /// Returns the source position of the node at `path`, or of its nearest ancestor that appears
     /// in the text.
-    pub fn mark_at(&self, mut path: &str) -> Mark {
+    /*>>position_at*/ pub fn mark_at(&self, mut path: &str) -> Mark {
         let mut current = self;
         while let Some((index, rest)) = current.split_path(path) {
             let next = match &current.value {
@@ -150,18 +150,18 @@ pub fn parse_trusted(json: &str) -> Node<'_> {
 
 /// Parses every document of a text that another program wrote. Merge keys are applied, and tags are
 /// ignored except for `!!str` and Compose's `!reset` and `!override`. Empty documents are omitted.
-pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
+/*>>parse_documents*/ pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
     Builder::new(text, VALUES_MAX, Dialect::Foreign).documents()
 }
 
 /// Returns the top-level keys of the first document that has any, up to the first syntax error.
 /// They suffice to detect the file's format.
-pub fn top_keys(text: &str) -> Vec<String> {
+/*>>top_level_keys*/ pub fn top_keys(text: &str) -> Vec<String> {
     let mut depth = 0;
     let mut is_key = true;
     let mut keys = Vec::new();
-    for event in parser(text).map_while(Result::ok) {
-        match &event.0 {
+    for (event, _) in parser(text).map_while(Result::ok) {
+match &event {
             Event::Scalar { value, .. } if depth == 1 && is_key => keys.push(value.to_string()),
             Event::MappingStart { .. } | Event::SequenceStart { .. } => depth += 1,
             Event::MappingEnd { .. } | Event::SequenceEnd { .. } => depth -= 1,
@@ -169,7 +169,7 @@ pub fn top_keys(text: &str) -> Vec<String> {
             _ => {}
         }
         // Nodes that end at depth 1 alternate between keys and values.
-        match (depth, &event.0) {
+        match (depth, &event) {
             (1, Event::MappingStart { .. }) => is_key = true,
             (
                 1,
@@ -333,7 +333,8 @@ impl<'a> Builder<'a> {
             _ => value,
         };
         let node = Node { mark, value };
-        if anchor > 0 {
+        // The parser gives the ID 0 to a node without an anchor.
+if anchor > 0 {
             let (values, depth) = size(&node);
             let anchored = Anchored { id: anchor, values, depth, node: node.clone() };
             self.anchors.push(anchored);
@@ -489,7 +490,7 @@ fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
 
 /// Parses text where a number is expected, accepting numbers that were quoted, have leading zeros,
 /// or have `_` between digits.
-pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
+/*>>parse_lenient_number*/ pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     let text = text.trim().replace('_', "");
     let unpadded = text.trim_start_matches('0');
     number(if unpadded.starts_with(|first: char| first.is_ascii_digit()) {

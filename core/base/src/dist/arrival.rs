@@ -173,7 +173,7 @@ fn next_by_thinning(
     }
 }
 
-fn clamp_to_longest(micros: u64) -> Time {
+/*>>time_or_never*/ fn clamp_to_longest(micros: u64) -> Time {
     if micros <= LONGEST { Time(micros) } else { Time::NEVER }
 }
 
@@ -234,7 +234,7 @@ impl Arrivals {
     /// Returns this process with its arrival rate multiplied by `factor`. Bursts, pauses and
     /// diurnal periods keep their lengths.
     #[must_use]
-    pub fn times(&self, factor: f64) -> Self {
+    /*>>with_rate_scaled*/ pub fn times(&self, factor: f64) -> Self {
         let shorter = |gap: Duration| Duration((gap.0 as f64 / factor + 0.5) as u64);
         match *self {
             Self::Poisson { rate } => Self::Poisson { rate: rate * factor },
@@ -289,7 +289,7 @@ mod tests {
         .collect()
     }
 
-    fn kinds() -> [Arrivals; 5] {
+    /*>>example_processes*/ fn kinds() -> [Arrivals; 5] {
         [
             Arrivals::Poisson { rate: 5.0 },
             Arrivals::Deterministic { every: Duration::from_millis(200) },
@@ -319,8 +319,9 @@ mod tests {
             assert!((twice.mean_rate() - 10.0).abs() < 1e-9, "{twice:?}");
             assert_eq!(twice.times(0.5), kind);
         }
+        let [poisson, ..] = kinds();
         // Both runs use the same draws, so every Poisson gap is halved, apart from rounding.
-        let [once, twice] = [1.0, 2.0].map(|factor| arrivals(&kinds()[0].times(factor), 100));
+        let [once, twice] = [1.0, 2.0].map(|factor| arrivals(&poisson.times(factor), 100));
         assert!(once.iter().zip(&twice).all(|(once, twice)| once.0.abs_diff(2 * twice.0) <= 2));
     }
 
@@ -332,7 +333,8 @@ mod tests {
 
     #[test]
     fn bursts_leave_silences() {
-        let observed = arrivals(&kinds()[3], 20_000);
+        let [.., bursty, _] = kinds();
+let observed = arrivals(&bursty, 20_000);
         let long_gaps = observed
             .windows(2)
             .filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1))
@@ -345,7 +347,8 @@ mod tests {
     #[test]
     fn diurnal_rate_follows_a_sine() {
         let mut quarters = [0_u32; 4];
-        for at in arrivals(&kinds()[4], 20_000) {
+        let [.., diurnal] = kinds();
+for at in arrivals(&diurnal, 20_000) {
             quarters[(at.0 / SECOND % 100 / 25) as usize] += 1;
         }
         // The mean of the sine over its first quarter is 2/π, so 5 × (1 ± 0.8 × 2/π) tasks a

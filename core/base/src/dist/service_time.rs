@@ -16,8 +16,8 @@ use std::sync::Arc;
 
 /// Maximum number of measured samples.
 const SAMPLES_MAX: usize = 1_000_000;
-/// Bound on the absolute z-score. Only 2 in a billion normal draws exceed it.
-const SCORE_MAX: f64 = 6.0;
+/// Bound on the absolute z-score in numerical integration and bisection. Only 2 in a billion normal draws exceed it.
+/*>>Z_SCORE_MAX*/ const SCORE_MAX: f64 = 6.0;
 
 /// Further distributions of a source's service time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -41,7 +41,7 @@ pub enum ServiceTime {
 
 /// A service time distribution prepared for sampling. Times are in microseconds.
 #[derive(Debug)]
-pub(super) enum Prepared {
+/*>>PreparedServiceTime*/ pub(super) enum Prepared {
     Normal { mean: f64, deviation: f64 },
     Samples(Vec<Duration>),
     Percentiles(Quantiles),
@@ -174,7 +174,7 @@ impl Quantiles {
         Ok(Self { knots, min: bound("min", 0.0), max: bound("max", f64::MAX) })
     }
 
-    fn at(&self, score: f64) -> f64 {
+    /*>>micros_at_z_score*/ fn at(&self, score: f64) -> f64 {
         let after = self
             .knots
             .partition_point(|&[knot_score, _]| knot_score < score)
@@ -195,7 +195,8 @@ fn cdf(score: f64) -> f64 {
 }
 
 /// Inverts [`cdf`] by bisection.
-fn score_at(probability: f64) -> f64 {
+/*>>inverse_cdf*/ fn score_at(probability: f64) -> f64 {
+    // 40 bisection steps leave an error below 1e-11.
     let halves = std::iter::successors(Some(SCORE_MAX / 2.0), |step| Some(step / 2.0)).take(40);
     halves
         .fold(0.0, |score, step| if cdf(score) < probability { score + step } else { score - step })

@@ -59,6 +59,7 @@ impl Ziggurat {
     pub(super) fn exponential(&self, rng: &mut Rng) -> f64 {
         let bits = rng.bits();
         let layer = self.layers[layer_of(bits)];
+        // The top 53 bits choose the point.
         let point = bits >> 11;
         if point < layer.inside {
             return point as f64 * layer.unit;
@@ -73,6 +74,7 @@ impl Ziggurat {
         loop {
             let index = layer_of(bits);
             let layer = self.layers[index];
+            // The top 53 bits choose the point.
             let point = bits >> 11;
             let x = point as f64 * layer.unit;
             if point < layer.inside {

@@ -35,8 +35,8 @@ pub enum Answer {
 /// for different values.
 static NEXT_VERSION: AtomicU64 = AtomicU64::new(1);
 
-/// Sends `request` through `send` and returns the reply, or `None` if sending fails.
-pub fn ask(
+/// Sends `request` through `send` and returns the reply. Returns `None` if sending fails, or if the interpreter reports a cache miss even with the full state.
+/*>>send_request*/ pub fn ask(
     mut request: Request<'_>,
     mut send: impl FnMut(&Message<'_>) -> Option<Answer>,
 ) -> Option<Reply> {

@@ -79,8 +79,7 @@ impl State {
         })
     }
 
-    /// Applies an edit and returns the value that it replaced or removed. An edit with an invalid
-    /// path changes nothing.
+    /// Applies an edit and returns the value that it replaced or removed. A value set or inserted beyond the end of a list is appended. Any other invalid path changes nothing.
     pub fn apply(&mut self, Edit { path, change }: Edit) -> Option<Datum> {
         let [Key::Index(variable), keys @ ..] = &path[..] else { return None };
         let variable = Arc::make_mut(&mut self.variables).get_mut(*variable)?;
@@ -140,8 +139,7 @@ impl Key {
 }
 
 impl Datum {
-    /// Returns the number of entries at all depths. Map entries count twice, and every 8 bytes of
-    /// text count as 1.
+    /// Returns the number of list and map entries at all depths. Map entries count twice, and every 8 bytes of text count as 1. The contents of a record are not counted.
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
@@ -172,7 +170,7 @@ pub fn cells_read(path: &[Key]) -> impl Iterator<Item = CellHash> {
 
 impl Edit {
     /// Returns the cells that this edit changes.
-    pub fn cells(&self) -> impl Iterator<Item = CellHash> {
+    /*>>cells_written*/ pub fn cells(&self) -> impl Iterator<Item = CellHash> {
         let moves_entries = matches!(self.change, Change::Insert(_) | Change::Remove);
         let path = &self.path[..self.path.len().saturating_sub(moves_entries.into())];
         prefix_hashes(path).chain(prefix_hashes(path).last().map(|content| !content))

@@ -1,10 +1,7 @@
 //! A map for short-lived keys that are mostly inserted in ascending order, such as request IDs and
 //! log indices.
 //!
-//! The map is a sorted queue. Removing an entry from the middle leaves a gap, which is closed when
-//! it reaches an end or when most slots are gaps. Inserting a key below the greatest shifts the
-//! later entries. For such keys the map is several times faster than a B-tree, and has a fraction
-//! of its code, which the web page must download for each entry type.
+//! The map is a sorted queue. Removing an entry from the middle leaves a gap, which is closed when it reaches an end or when most slots are gaps. Inserting a key below the greatest shifts the later entries. For mostly ascending keys the map is several times faster than a B-tree, and has a fraction of its code, which the web page must download for each entry type.
 
 use super::SliceQueue;
 use std::hash::{Hash, Hasher};
@@ -46,12 +43,14 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     pub fn get(&self, key: K) -> Option<&V> {
-        self.slots[self.index(key).ok()?].1.as_ref()
+        let (_, value) = &self.slots[self.index(key).ok()?];
+value.as_ref()
     }
 
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
         let index = self.index(key).ok()?;
-        self.slots[index].1.as_mut()
+        let (_, value) = &mut self.slots[index];
+value.as_mut()
     }
 
     /// Applies `change` to the value of `key`, if present.
@@ -97,12 +96,14 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     #[inline(never)]
     fn remove_non_first(&mut self, key: K) -> Option<V> {
         let index = self.search(key).ok()?;
-        let value = self.slots.get_mut(index)?.1.take()?;
+        let (_, value) = self.slots.get_mut(index)?;
+let value = value.take()?;
         self.len -= 1;
         while self.slots.last().is_some_and(|(_, value)| value.is_none()) {
             self.slots.truncate(self.slots.len() - 1);
         }
-        if self.slots.len() > 2 * self.len + 16 {
+        // Compact once the gaps outnumber the entries. The margin of 16 spares small maps.
+if self.slots.len() > 2 * self.len + 16 {
             self.close_gaps();
         }
         Some(value)
@@ -112,7 +113,8 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     #[inline]
     pub fn pop_first_if(&mut self, predicate: impl FnOnce(K) -> bool) -> Option<(K, V)> {
         let key = self.first_key().filter(|key| predicate(*key))?;
-        let value = self.slots.advance()?.1.take()?;
+        let (_, value) = self.slots.advance()?;
+let value = value.take()?;
         self.len -= 1;
         self.skip_gaps();
         Some((key, value))

@@ -69,7 +69,7 @@ impl<T> SliceQueue<T> {
 
     /// Pops the first item and returns a reference to it, or `None` if the queue is empty.
     #[inline]
-    pub fn advance(&mut self) -> Option<&mut T> {
+    /*>>pop_front*/ pub fn advance(&mut self) -> Option<&mut T> {
         let first = self.items.get_mut(self.popped_count)?;
         self.popped_count += 1;
         Some(first)

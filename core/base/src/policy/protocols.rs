@@ -3,7 +3,7 @@
 
 use super::{Family, Policy};
 
-/// The family of consensus protocols. Each function is the method of [`Policy`] with the same name.
+/// The family of consensus protocols. Each function implements the corresponding method of [`Policy`].
 #[allow(missing_docs)]
 pub trait Protocols: Family + Sized {
     type Numbering;
@@ -17,7 +17,7 @@ pub trait Protocols: Family + Sized {
 
 impl<F: Protocols> Policy<F> {
     /// Returns how the protocol numbers its leadership periods, such as terms or ballots.
-    pub fn numbering(&self) -> F::Numbering {
+    /*>>term_numbering*/ pub fn numbering(&self) -> F::Numbering {
         F::numbering(self)
     }
 
@@ -27,12 +27,11 @@ impl<F: Protocols> Policy<F> {
     }
 
     /// Returns the key of the protocol rule that is deliberately violated, if any.
-    pub fn mistake(&self) -> Option<&'static str> {
+    /*>>injected_bug*/ pub fn mistake(&self) -> Option<&'static str> {
         F::mistake(self)
     }
 
-    /// Returns this protocol with the cluster size, timers and disk settings of `other` in place of
-    /// its own defaults.
+    /// Returns this protocol with the cluster size, timers, disk and session settings of `other` in place of its own. If both are the same protocol, every parameter but the deliberately violated rule is copied.
     #[must_use]
     pub fn with_settings_of(self, other: &Self) -> Self {
         F::with_settings_of(self, other)

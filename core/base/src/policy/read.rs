@@ -34,12 +34,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         }
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         let abbreviated = || {
-            Policy::new(
-                F::ABBREVIATIONS
-                    .iter()
-                    .find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?
-                    .1,
-            )
+            let (_, full_key) = F::ABBREVIATIONS.iter().find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?;
+Policy::new(full_key)
         };
         Policy::new(key).or_else(normalized).or_else(abbreviated).ok_or_else(|| {
             let valid_keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();

@@ -58,7 +58,7 @@ impl Script {
         Self { source: source.into(), ..Self::default() }
     }
 
-    /// Returns a copy with the parameter `name` set to `value`.
+    /// Returns a copy with the parameter `name` set to `value`. The copy has no class or tenant names.
     #[must_use]
     pub fn with(&self, name: &str, value: f64) -> Self {
         let mut spec = ScriptSpec::from(self.clone());
@@ -85,12 +85,12 @@ impl Script {
     }
 
     #[doc(hidden)]
-    pub fn class(&self, index: usize) -> &str {
+    /*>>class_name*/ pub fn class(&self, index: usize) -> &str {
         self.classes.get(index).map_or("", String::as_str)
     }
 
     #[doc(hidden)]
-    pub fn tenant(&self, index: usize) -> &str {
+    /*>>tenant_name*/ pub fn tenant(&self, index: usize) -> &str {
         self.tenants.get(index).map_or("", String::as_str)
     }
 }

@@ -13,7 +13,7 @@ const KEY_BYTES_MAX: usize = 1_024;
 
 /// Returns the same result as [`documents`] for maps in simple block style, and `None` for any
 /// other text.
-pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
+/*>>parse_block_documents*/ pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
     let mut lines = Lines { text, ..Lines::default() };
     let mut documents = Vec::new();
     lines.advance();
@@ -101,8 +101,7 @@ impl<'a> Lines<'a> {
             self.skip(1);
             let text = self.unread;
             let item_mark = self.mark;
-            // The full parser positions a list that is not indented below its key after the first
-            // dash.
+            // If a list is not indented relative to its key, the full parser reports the position after its first dash.
             if items.is_empty() && column == parent.column {
                 mark = item_mark;
             }
@@ -141,7 +140,7 @@ impl<'a> Lines<'a> {
         matches!(&node.value, Value::Text(text) if !text.trim_ascii().is_empty()).then_some(node)
     }
 
-    fn counted(&mut self, node: Node<'a>) -> Option<Node<'a>> {
+    /*>>count_against_limit*/ fn counted(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         self.values += 1;
         (self.values <= VALUES_MAX).then_some(node)
     }

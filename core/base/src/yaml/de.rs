@@ -11,9 +11,8 @@ use std::fmt::Display;
 
 /// A serde deserializer for one node of the tree.
 ///
-/// The typed methods do not forward to `deserialize_any`. A struct is therefore always a map and
-/// never a list, and the wasm binary has no code for cases such as reading a number from a map.
-pub struct Reader<'n, 'a>(pub &'n Node<'a>);
+/// The methods for numbers, strings, lists, maps and structs do not forward to `deserialize_any`. A struct is therefore always a map and never a list, and the wasm binary has no code for cases such as reading a number from a map.
+/*>>NodeDeserializer*/ pub struct Reader<'n, 'a>(pub &'n Node<'a>);
 
 impl Reader<'_, '_> {
     /// Returns the error for a node that is not of the `expected` type.
@@ -40,6 +39,7 @@ impl Reader<'_, '_> {
 
     /// Deserializes a number in any spelling: `4`, `4.0` or `"4"`.
     fn number_or_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
+        // Every integer below 1e15 is exact as an `f64`.
         let value = match &self.0.value {
             Value::Text(text) => yaml::lenient_number(text),
             Value::Real(value) if value.fract() == 0.0 && value.abs() < 1e15 => {
@@ -213,7 +213,7 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
 }
 
 impl<'n, 'a> Reader<'n, 'a> {
-    /// Returns whether the node is a number, with or without a unit.
+    /// Returns whether the node is an unsigned integer, a real number, or text that starts like a number, such as `20s`.
     fn is_quantity(&self) -> bool {
         match &self.0.value {
             Value::Text(text) => text.starts_with(|ch: char| ch.is_ascii_digit() || ch == '.'),

@@ -44,7 +44,7 @@ impl ReadError {
     }
 
     /// Adds `extra_fields` to the valid names listed by an unknown-field error.
-    pub fn also_expecting(mut self, extra_fields: &[&str]) -> Self {
+    /*>>with_extra_valid_fields*/ pub fn also_expecting(mut self, extra_fields: &[&str]) -> Self {
         if let Some((field, valid_fields)) = &self.0.unknown {
             self.0.message =
                 unknown_message("field", field, &[valid_fields, extra_fields].concat());
@@ -55,7 +55,7 @@ impl ReadError {
     /// Sets the error's position to `mark`, unless it already has one.
     #[cold]
     #[inline(never)]
-    pub fn or_at(mut self, mark: Mark) -> Self {
+    /*>>with_fallback_position*/ pub fn or_at(mut self, mark: Mark) -> Self {
         self.0.mark.get_or_insert(mark);
         self
     }
@@ -63,7 +63,7 @@ impl ReadError {
     /// Prepends `segment` to the error's path.
     #[cold]
     #[inline(never)]
-    pub fn within(mut self, segment: &str) -> Self {
+    /*>>with_parent_key*/ pub fn within(mut self, segment: &str) -> Self {
         self.0.path.push(short(segment));
         self
     }
@@ -71,12 +71,12 @@ impl ReadError {
     /// Prepends a list index to the error's path.
     #[cold]
     #[inline(never)]
-    pub fn within_list(self, index: usize) -> Self {
+    /*>>with_parent_index*/ pub fn within_list(self, index: usize) -> Self {
         self.within(&index.to_string())
     }
 
     /// Returns the line and column, which are 0 if the error has no position.
-    pub fn mark(&self) -> Mark {
+    /*>>position*/ pub fn mark(&self) -> Mark {
         self.0.mark.unwrap_or_default()
     }
 
