@@ -14,7 +14,8 @@ pub(super) enum IntOrPercent {
 
 impl IntOrPercent {
     pub fn resolve_ceil(self, total: usize) -> usize {
-        self.resolve(total, 99)
+        // Adding 99 before dividing by 100 rounds up.
+self.resolve(total, 99)
     }
 
     pub fn resolve_floor(self, total: usize) -> usize {
@@ -31,7 +32,7 @@ impl IntOrPercent {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Rule {
+/*>>BudgetRule*/ pub(super) enum Rule {
     Neither,
     MinAvailable(IntOrPercent),
     MaxUnavailable(IntOrPercent),
@@ -60,8 +61,7 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    /// Returns whether the disruption controller can evaluate the budget. If the controller expects
-    /// no pods or fails to count them, the budget allows no disruption.
+    /// Returns whether the disruption controller can evaluate the budget. An integer `minAvailable` always works; the other rules need a known, non-zero number of expected pods. A budget that cannot be evaluated allows no disruption.
     fn is_computable(&self) -> bool {
         match self.rule {
             Rule::Neither => false,
@@ -145,7 +145,7 @@ pub(super) fn allows_eviction(budgets: &[Budget], pod: &Pod) -> bool {
 }
 
 /// Returns the reason why the eviction API refuses to evict `pod`.
-pub(super) fn refusal(budgets: &[Budget], pod: &Pod) -> Sentence {
+/*>>eviction_refusal*/ pub(super) fn refusal(budgets: &[Budget], pod: &Pod) -> Sentence {
     let matching: Vec<&Budget> = pod.budgets.iter().map(|budget| &budgets[*budget]).collect();
     match matching[..] {
         [budget] => budget.refusal(pod),

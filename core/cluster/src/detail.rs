@@ -118,7 +118,7 @@ impl Sentence {
 
     /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and
     /// `template` returns the translated template of each detail.
-    pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
+    /*>>render_with_details*/ pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
         self.details().fold(phrase, |text, (detail, values)| {
             Detail::append_to(text, template(detail), values)
         })

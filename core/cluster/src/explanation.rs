@@ -89,7 +89,7 @@ impl Snapshot {
     ///
     /// # Errors
     /// Returns an error if `name` matches no pod or is ambiguous.
-    pub fn why(&self, name: &str) -> Result<Explanation, Refusal> {
+    /*>>explain_pod*/ pub fn why(&self, name: &str) -> Result<Explanation, Refusal> {
         let pod = self.find_pod(name)?;
         let explanation = Explanation {
             pod: pod.name.clone(),
@@ -124,7 +124,7 @@ impl Snapshot {
             .requests(pod.template)
             .map(|(resource, _)| Gate::from_resource(resource));
         let failures: Vec<Option<Gate>> =
-            verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
+            verdicts.iter().map(|verdict| verdict.first_failure().map(|(gate, _)| gate)).collect();
         let gates: Vec<Gate> = failures
             .iter()
             .flatten()
@@ -218,7 +218,7 @@ impl Snapshot {
 
     /// Returns the node for which `pod` is nominated and the lower-priority pods terminating on it,
     /// if there are any.
-    pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
+    /*>>terminating_victims*/ pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let node = pod.nominated_node?;
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
         let victims = self.pods_on(node).filter(|victim| {
@@ -251,7 +251,7 @@ impl Snapshot {
         }
     }
 
-    fn pod_facts(&self, pod: &Pod) -> Vec<Sentence> {
+    /*>>background_sentences*/ fn pod_facts(&self, pod: &Pod) -> Vec<Sentence> {
         let waited = pod.created.filter(|created| pod.is_unscheduled() && *created < self.now);
         let waited =
             waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));

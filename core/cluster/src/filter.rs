@@ -14,7 +14,7 @@ use switchyard_base::order::{self, Gather as _};
 /// A scheduler filter. Variants follow the scheduler's order, except that `Volume` is next to the
 /// other filters that restrict a pod to particular nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Gate<'a> {
+/*>>FilterGate*/ pub(super) enum Gate<'a> {
     Cordon,
     Taints,
     Labels,
@@ -67,14 +67,14 @@ impl<'a> Gate<'a> {
 }
 
 /// A node, with all the reasons why it rejects a pod.
-pub(super) struct Verdict {
+/*>>NodeRejections*/ pub(super) struct Verdict {
     pub node: NodeId,
     pub rejections: Rc<[Rejection]>,
 }
 
 impl Verdict {
     /// Returns a verdict for each node in `groups`, sorted by node ID.
-    pub fn all(groups: &[RejectionGroup]) -> Vec<Self> {
+    /*>>from_groups*/ pub fn all(groups: &[RejectionGroup]) -> Vec<Self> {
         let mut verdicts = Vec::new();
         for RejectionGroup { verdict, nodes } in groups {
             verdicts.extend(
@@ -110,7 +110,7 @@ pub(super) struct RejectionGroup {
 
 impl RejectionGroup {
     /// Groups all nodes by their rejections of `template`. Groups are ordered by their first node.
-    pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
+    /*>>for_template*/ pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
         let groups = scheduler.filter_grouped(template).into_iter();
         groups
             .map(|(nodes, rejections)| Self {
@@ -134,8 +134,7 @@ pub(super) fn free_amount(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
-/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any
-/// node reaches.
+/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any node reaches. If some nodes pass every gate, the sentence states that the pod fits.
 pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup]) -> Sentence {
     let failures: Vec<_> =
         groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
@@ -151,10 +150,11 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
     };
     let furthest: Vec<(&RejectionGroup, &Reason)> = failures
         .iter()
-        .filter(|(_, failure)| failure.0 == gate)
-        .map(|(group, failure)| (*group, failure.1))
+        .filter(|(_, (failed_gate, _))| *failed_gate == gate)
+        .map(|(group, (_, reason))| (*group, *reason))
         .collect();
     let count = node_count(furthest.iter().map(|(group, _)| *group));
+    // Rank a node without the topology label last, and the others by their free amount.
     let rank = |reason: &Reason| {
         if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) }
     };
@@ -181,7 +181,7 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
         Reason::TooManyPods { .. } => Phrase::NodesFull.with(&[&count]),
         Reason::Insufficient { resource, asked: requested, .. } => {
             let size = |id: NodeId| node::allocatable(node::get(cluster, id), resource);
-            let allowed = failures.iter().filter(|(_, failure)| failure.0 > Gate::Volume);
+            let allowed = failures.iter().filter(|(_, (failed_gate, _))| *failed_gate > Gate::Volume);
             let largest =
                 allowed.clone().map(|(group, _)| size(group.verdict.node)).max().unwrap_or(0);
             if largest < *requested {

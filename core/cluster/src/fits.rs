@@ -23,7 +23,7 @@ const DEPENDENT_MAX: usize = 10_000;
 
 /// A report on how many more replicas of a pod fit in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Fits {
+/*>>CapacityReport*/ pub struct Fits {
     /// The pod, as `namespace/name`.
     pub pod: String,
     /// The pod's resource requests, such as `2 cpu` and `4Gi memory`.
@@ -45,7 +45,7 @@ pub struct Fits {
 
 /// A free resource that would suffice for one more pod, on nodes that lack another resource.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stranded {
+/*>>StrandedResource*/ pub struct Stranded {
     /// The name of the free resource.
     pub resource: String,
     /// The name of the resource that the nodes lack.
@@ -63,7 +63,7 @@ impl Snapshot {
     ///
     /// # Errors
     /// Returns an error if the manifest is invalid or describes no pod.
-    pub fn fits(&self, manifest: &File) -> Result<Fits, Refusal> {
+    /*>>capacity_for_manifest*/ pub fn fits(&self, manifest: &File) -> Result<Fits, Refusal> {
         let (snapshot, pod) = self.admit(manifest)?;
         Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
     }
@@ -72,7 +72,7 @@ impl Snapshot {
     ///
     /// # Errors
     /// Returns an error if `name` matches no workload or pod, or is ambiguous.
-    pub fn fits_like(&self, name: &str) -> Result<Fits, Refusal> {
+    /*>>capacity_for_existing*/ pub fn fits_like(&self, name: &str) -> Result<Fits, Refusal> {
         if let Ok(Workload { next_pod, later_pods, .. }) =
             self.find_workload(name).map(|index| &self.workloads[index])
         {
@@ -129,7 +129,7 @@ impl Snapshot {
 
     /// Applies quotas to the `capacity` pods that were placed on `node_count` nodes. Returns the
     /// resulting count, a summary, and the reason why the next pod does not fit.
-    fn limit(
+    /*>>apply_quotas*/ fn limit(
         &self,
         filled_cluster: &Cluster,
         pod: &Pod,
@@ -198,7 +198,7 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     }
 }
 
-fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Vec<Stranded> {
+/*>>stranded_resources*/ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Vec<Stranded> {
     let mut resources: Vec<&str> = vec![CPU, MEMORY];
     resources.extend(
         cluster
@@ -234,7 +234,7 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
     };
     let lacking_resources: std::collections::BTreeSet<&str> = full
         .iter()
-        .filter_map(|verdict| Some(verdict.first_failure()?.0.resource().unwrap_or("pods")))
+        .filter_map(|verdict| verdict.first_failure().map(|(gate, _)| gate.resource().unwrap_or("pods")))
         .collect();
     resources
         .iter()

@@ -8,13 +8,13 @@ pub(super) use switchyard_algorithms::kube::HOSTNAME;
 pub(super) use switchyard_import::kubernetes::node::UNSCHEDULABLE;
 pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_name_term as named};
 
-pub(super) const ZONES: [&str; 2] =
+/*>>ZONE_LABELS*/ pub(super) const ZONES: [&str; 2] =
     ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
-pub(super) const REGIONS: [&str; 2] =
+/*>>REGION_LABELS*/ pub(super) const REGIONS: [&str; 2] =
     ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
 /// The labels in which providers store a node's pool. The last entry is a fallback that treats
 /// nodes of one instance type as a pool.
-pub(super) const POOLS: [&str; 8] = [
+/*>>POOL_LABELS*/ pub(super) const POOLS: [&str; 8] = [
     "karpenter.sh/nodepool",
     "cloud.google.com/gke-nodepool",
     "eks.amazonaws.com/nodegroup",
@@ -24,7 +24,7 @@ pub(super) const POOLS: [&str; 8] = [
     "kops.k8s.io/instancegroup",
     "node.kubernetes.io/instance-type",
 ];
-pub(super) const CONTROL_PLANE: [&str; 2] =
+/*>>CONTROL_PLANE_LABELS*/ pub(super) const CONTROL_PLANE: [&str; 2] =
     ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 
 pub(super) fn zone(node: &Node) -> Option<&str> {
@@ -41,12 +41,12 @@ pub(super) fn is_control_plane(node: &Node) -> bool {
 
 /// Returns whether Kubernetes uses `taint` to report a node condition. Tolerating such a taint does
 /// not fix the problem.
-pub(super) fn is_condition(taint: &Taint) -> bool {
+/*>>is_condition_taint*/ pub(super) fn is_condition(taint: &Taint) -> bool {
     taint.key.starts_with("node.kubernetes.io/")
 }
 
-/// Strips the prefix from a label key: `topology.kubernetes.io/zone` becomes `zone`.
-pub(super) fn short_key(key: &str) -> &str {
+/// Returns the part of a label key or an object name after the last slash: `topology.kubernetes.io/zone` becomes `zone`.
+/*>>unqualified_name*/ pub(super) fn short_key(key: &str) -> &str {
     key.rsplit('/').next().unwrap_or(key)
 }
 
@@ -55,7 +55,7 @@ pub(super) fn taint(key: &str, effect: Effect) -> Taint {
 }
 
 /// Returns the taints that keep `pod` off `node`.
-pub(super) fn untolerated<'a>(
+/*>>untolerated_taints*/ pub(super) fn untolerated<'a>(
     node: &'a Node,
     pod: &'a PodTemplate,
 ) -> impl Iterator<Item = &'a Taint> {
@@ -85,11 +85,11 @@ pub(super) fn allocatable(node: &Node, resource: &str) -> i64 {
     node.allocatable.get(resource).copied().unwrap_or(0)
 }
 
-pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
+/*>>unrequested_amount*/ pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
     (allocatable(get(cluster, id), resource) - cluster.requested(id, resource)).max(0)
 }
 
-/// Returns how many more pods of `template` fit on the node.
+/// Returns how many more pods of `template` the node's free resources and pod slots can hold. Other filters are ignored.
 pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
     let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize)
         .saturating_sub(cluster.pods_on(id).len());

@@ -20,9 +20,8 @@ pub(super) struct Obstacles<'a> {
 }
 
 impl Obstacles<'_> {
-    /// Explains why the pod has no node: a summary of all nodes, followed by the specific obstacles
-    /// on one example node.
-    pub fn cause(&self, groups: &[RejectionGroup]) -> Sentence {
+    /// Explains why the pod has no node with a summary of all nodes. If labels, volumes, taints, ports or pod affinity are the cause, the specific obstacles on one example node follow.
+    /*>>explain_cause*/ pub fn cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
             .iter()
@@ -208,7 +207,7 @@ impl Obstacles<'_> {
         self.cluster.pod_template(self.pod.template)
     }
 
-    fn mount(&self, reason: &Reason) -> Option<&Mount> {
+    /*>>blocking_mount*/ fn mount(&self, reason: &Reason) -> Option<&Mount> {
         let resource = match reason {
             Reason::Insufficient { resource, .. } => Some(resource),
             Reason::OtherNode { .. } => None,

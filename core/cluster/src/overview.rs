@@ -24,7 +24,7 @@ pub struct Overview {
     pub pods: usize,
     /// The pods that wait for a node.
     pub pending: Vec<Pending>,
-    /// Usage of each resource that at least one bound pod requests.
+    /// Usage of each resource that some node provides and at least one bound pod requests, except host ports and volumes.
     pub usage: Vec<Usage>,
     /// Notes on data that is missing from the input files or is ignored.
     pub notes: Vec<Sentence>,
@@ -32,7 +32,7 @@ pub struct Overview {
 
 /// A named count, such as a zone and its number of nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Group {
+/*>>NamedCount*/ pub struct Group {
     /// The name of the node, zone, pool or workload.
     pub name: String,
     /// Number of pods, nodes or replicas in the group.
@@ -41,7 +41,7 @@ pub struct Group {
 
 /// A group of pending pods that are equivalent for the scheduler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Pending {
+/*>>PendingPodGroup*/ pub struct Pending {
     /// The name of the group's first pod.
     pub pod: String,
     /// The names of the group's other pods.
@@ -90,7 +90,7 @@ impl Snapshot {
         }
     }
 
-    pub(super) fn groups(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<Group> {
+    /*>>count_nodes_by*/ pub(super) fn groups(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<Group> {
         let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
         self.cluster()
             .nodes()

@@ -90,7 +90,7 @@ pub fn is_manifest_name(name: &str) -> bool {
 }
 
 /// An object with the name of its file.
-pub(super) struct Item<'a> {
+/*>>FileObject*/ pub(super) struct Item<'a> {
     file: &'a str,
     pub object: Object<'a, 'a>,
 }
@@ -184,6 +184,7 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
     let mut remaining_bytes = DUMP_LIMIT;
     for File { name, bytes } in files {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
+        // These two bytes are gzip's magic number.
         let text = if bytes.starts_with(b"\x1f\x8b") {
             let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(remaining_bytes + 1));
             let bytes = bytes.map_err(|error| {
@@ -244,6 +245,6 @@ fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'
     Ok(items)
 }
 
-fn refusal(file: &str, error: &ScenarioError) -> Refusal {
+/*>>file_error*/ fn refusal(file: &str, error: &ScenarioError) -> Refusal {
     Refusal::File { name: file.to_owned(), problem: error.to_string() }
 }

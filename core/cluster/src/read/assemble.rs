@@ -51,8 +51,7 @@ struct Assembly {
     /// Number of pods whose nodes are missing from the input files.
     orphan_count: usize,
     scoped_quotas: usize,
-    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The pod's name and
-    /// startup time are cleared.
+    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The spec's name and startup time are cleared, so that replicas compare equal.
     admitted: [Option<(Spec, Pod)>; 2],
 }
 
@@ -236,7 +235,8 @@ impl Assembly {
             Some((last, pod)) if *last == spec => pod,
             other => {
                 let pod = admission.admit(scheduler, &spec, stage)?;
-                &other.insert((spec, pod)).1
+                let (_, pod) = other.insert((spec, pod));
+&*pod
             }
         };
         Ok(Pod { name, startup_seconds, ..pod.clone() })
@@ -244,7 +244,7 @@ impl Assembly {
 
     /// Adds a workload that has no pods. Every workload's template is also admitted once here, so
     /// that an error gets its position in the file.
-    fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
+    /*>>add_podless_workload*/ fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
         let key = object.key()?;
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
             self.builder_index(key.clone());

@@ -33,8 +33,7 @@ impl PodDraft<'_> {
         self.facts.unchecked.push(format!("{kind} {name}").trim_end().to_owned());
     }
 
-    /// Adds the scheduler's default spread constraints to a ReplicaSet or StatefulSet pod that
-    /// specifies none. The pod's labels substitute for its owner's selector.
+    /// Adds the scheduler's default spread constraints to a pod of a Deployment, ReplicaSet, ReplicationController or StatefulSet, unless it has its own or names a node. The pod's labels substitute for its owner's selector.
     pub fn add_default_spread(&mut self) {
         let is_spread = ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"]
             .contains(&&*self.spec.owner_kind);
@@ -65,7 +64,7 @@ impl PodDraft<'_> {
     /// Returns the reason why a scheduling gate or another scheduler holds an existing pod. Their
     /// effect on a new pod is unknown, so they are only recorded as unchecked, as is Pod Security
     /// Admission.
-    pub fn external_hold(&mut self, cluster: &Cluster) -> Option<Sentence> {
+    /*>>external_hold_reason*/ pub fn external_hold(&mut self, cluster: &Cluster) -> Option<Sentence> {
         let spec = self.spec;
         if self.stage == PodStage::Existing {
             let gated = spec.scheduling_gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));

@@ -15,6 +15,11 @@ use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::value::{at, condition, is_condition_true, number_at, text_at};
 use switchyard_import::tree::{read, whole_number};
 
+/// The labels that hold the name and the ordinal of a StatefulSet pod.
+const IDENTITY_LABELS: [&str; 2] = [PER_POD_LABELS[0], PER_POD_LABELS[1]];
+/// The label `controller-revision-hash`, which holds the revision of a StatefulSet pod.
+const CONTROLLER_REVISION_LABEL: &str = PER_POD_LABELS[2];
+
 /// The rollout progress in a workload's status, which shows whether its pods use the current
 /// template.
 #[derive(Clone, Debug, Default)]
@@ -26,7 +31,7 @@ enum Progress {
     Done,
     /// Some pods belong to older ReplicaSets, which continue to replace them.
     Rolling { updated: u32 },
-    /// The current revision of a StatefulSet.
+    /// The revision of a StatefulSet's current template (`status.updateRevision`).
     Revision(String),
 }
 
@@ -96,7 +101,7 @@ impl Owner {
                     .template
                     .labels
                     .iter()
-                    .filter(|(key, _)| PER_POD_LABELS[..2].contains(&key.as_str()));
+                    .filter(|(key, _)| IDENTITY_LABELS.contains(&key.as_str()));
                 spec.pod
                     .template
                     .labels
@@ -126,7 +131,7 @@ impl Owner {
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
             }
-            spec.pod.template.labels.retain(|key, _| !PER_POD_LABELS[..2].contains(&key.as_str()));
+            spec.pod.template.labels.retain(|key, _| !IDENTITY_LABELS.contains(&key.as_str()));
         }
         Some(self.with_claims(spec, ordinal))
     }
@@ -138,9 +143,9 @@ impl Owner {
             .any(|(prefix, _)| storage.has_claim(namespace, &format!("{prefix}{ordinal}")))
     }
 
-    fn is_current(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
+    /*>>uses_current_template*/ fn is_current(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
         let Some(template) = &self.template else { return true };
-        match (&self.progress, spec.pod.template.labels.get(PER_POD_LABELS[2])) {
+        match (&self.progress, spec.pod.template.labels.get(CONTROLLER_REVISION_LABEL)) {
             (Progress::Rolling { updated: 0 }, _) => false,
             (Progress::Revision(current), Some(pod_revision)) if current != pod_revision => false,
             (Progress::Done, _) | (Progress::Revision(_), Some(_)) if !is_edited => true,
@@ -204,6 +209,7 @@ fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
         at(node, &["rollingUpdate", key])
             .map(|value| int_or_percent(value).unwrap_or(IntOrPercent::Percent(100)))
     };
+    // Kubernetes defaults both to 25 %.
     let [surge, unavailable] =
         ["maxSurge", "maxUnavailable"].map(|key| bound(key).unwrap_or(IntOrPercent::Percent(25)));
     Ok(UpdateStrategy::Rolling { surge, unavailable })

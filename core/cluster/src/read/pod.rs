@@ -27,7 +27,7 @@ const GRACE_SECONDS_DEFAULT: u32 = 30;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spec {
     pub name: String,
-    /// The kind of the pod's owner, or `Pod` if it has none.
+    /// The kind of the pod's owner, or `Pod` if it has none. For a template, this is the kind of the workload.
     pub owner_kind: String,
     pub pod: PodSpec,
     pub claims: Vec<MountedClaim>,
@@ -92,7 +92,7 @@ impl Spec {
     }
 
     /// Returns whether this pod has everything that `template` specifies, including its claims.
-    pub fn covers(&self, template: &Self) -> bool {
+    /*>>conforms_to_template*/ pub fn covers(&self, template: &Self) -> bool {
         let is_mounted = |claim: &MountedClaim| {
             claim.is_ephemeral || self.claims.iter().any(|mounted| mounted.name == claim.name)
         };
@@ -105,7 +105,7 @@ impl Spec {
     }
 }
 
-pub fn controller(kind: &str) -> Controller {
+/*>>controller_for_kind*/ pub fn controller(kind: &str) -> Controller {
     match kind {
         "Pod" => Controller::None,
         "DaemonSet" | "Node" => Controller::Daemon,
@@ -142,7 +142,7 @@ pub fn phase(pod: &Node) -> Phase {
     }
 }
 
-fn startup(pod: &Node) -> u32 {
+/*>>startup_seconds*/ fn startup(pod: &Node) -> u32 {
     let ready = condition(pod, "Ready")
         .filter(|ready| is_condition_true(ready))
         .and_then(|ready| timestamp_at(ready, &["lastTransitionTime"]));

@@ -10,7 +10,7 @@ use switchyard_import::kubernetes::placement::selector;
 use switchyard_import::kubernetes::value::{condition, list_at, number_at, text_at};
 use switchyard_import::tree::{field, read, required, whole_number};
 
-pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
+/*>>parse_node*/ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
     required(object.node, "status", |_| Ok(()))?;
     let mut node = read_node(object)?;
     node.allocatable.retain(|_, amount| *amount > 0);
@@ -26,7 +26,7 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
     Ok(node)
 }
 
-pub fn budget(object: &Object) -> Result<Budget, ReadError> {
+/*>>parse_budget*/ pub fn budget(object: &Object) -> Result<Budget, ReadError> {
     let namespace = object.namespace()?;
     let name = object.name()?;
     let reported_status =

@@ -39,14 +39,14 @@ impl Shape {
 pub const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 pub const NO_SCALE_DOWN: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 pub const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
-pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
-pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+/*>>SELECTED_NODE_ANNOTATION*/ pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
+/*>>BETA_STORAGE_CLASS_ANNOTATION*/ pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+/*>>DEFAULT_STORAGE_CLASS_ANNOTATION*/ pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// The shape of an object of any kind, or of a list of objects. All kinds share one shape, because
 /// `kind` may be the last field in the text.
-pub static OBJECT: Shape = Fields(&[
+/*>>OBJECT_SHAPE*/ pub static OBJECT: Shape = Fields(&[
     ("apiVersion", &Plain),
     ("kind", &Plain),
     ("items", &OBJECT),

@@ -44,7 +44,7 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
         .for_each(select);
 }
 
-pub fn count_budgets(snapshot: &mut Snapshot) {
+/*>>count_budget_pods*/ pub fn count_budgets(snapshot: &mut Snapshot) {
     let Snapshot { pods, workloads, budgets, .. } = snapshot;
     let mut counted = BTreeSet::new();
     for (pod, index) in
@@ -68,7 +68,7 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
 
 /// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that
 /// quotas have yet to admit.
-pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
+/*>>charge_quotas*/ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     let Snapshot { pods, quotas, .. } = snapshot;
     let existing =
         pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
@@ -132,7 +132,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 
 /// Adds a placeholder pod for the replicas that a workload fails to create. Returns `false`, adding
 /// nothing, if no reason for the failure is known.
-pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
+/*>>add_uncreated_pod*/ pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
     let explained = next
