@@ -43,7 +43,7 @@ workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{
 
 /// Simulates a minimal queue with `servers` servers, as the baseline. Returns the 99th percentile
 /// of the turnaround time.
-fn bare(servers: u64) -> f64 {
+/*>>run_baseline*/ fn bare(servers: u64) -> f64 {
     let mean = |secs: f64| Distribution::Exponential {
         mean: Duration::from_secs_f64(secs).expect("a mean is a length of time"),
     };
@@ -99,7 +99,7 @@ struct Customer {
 }
 
 /// Creates the world for an M/M/`servers` queue at time zero.
-fn start(servers: u64) -> World {
+/*>>initial_world*/ fn start(servers: u64) -> World {
     World::new(&scenario(servers)).expect("the scenario is sound")
 }
 
@@ -151,7 +151,7 @@ fn bare_timers() -> u64 {
 }
 
 /// Runs the workload of `bare_timers` on the simulator's `EventQueue`.
-fn pending_timers() -> u64 {
+/*>>event_queue_timers*/ fn pending_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut pending = EventQueue::default();
     let set = |pending: &mut EventQueue<u32>, at, timer| pending.set(Time(at), Rank::Timer, timer);

@@ -28,7 +28,7 @@ type Instance = Box<dyn Fn() -> u64>;
 /// The name of a problem, and a function that generates an instance from a seed.
 type Problem = (&'static str, fn(u64) -> Instance);
 
-fn steps<T>(search: &Search<T>) -> u64 {
+/*>>steps_of_proved_search*/ fn steps<T>(search: &Search<T>) -> u64 {
     assert!(search.proved, "15 items are decided");
     search.steps
 }
@@ -40,7 +40,7 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
 
 /// Generates a vector packing instance with two resources. An item takes up to 50, 62 or 75 % of a
 /// bin.
-fn vectors(seed: u64) -> Instance {
+/*>>vector_packing_instance*/ fn vectors(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "vectors");
     let capacity = [1_000, 4_096];
     let max = |capacity: u64| capacity * [50, 62, 75][seed as usize % 3] / 100;
@@ -57,7 +57,7 @@ fn vectors(seed: u64) -> Instance {
 
 /// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and
 /// some pairs of items that must not share a node.
-fn nodes(seed: u64) -> Instance {
+/*>>min_cost_instance*/ fn nodes(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "nodes");
     let node = |rng: &mut Rng| {
         let capacity = vec![4 << draw(rng, 0, 2), 8 << draw(rng, 0, 3)];
@@ -75,7 +75,7 @@ fn nodes(seed: u64) -> Instance {
 
 /// Generates a generalised assignment instance as in Osman (1995), with five agents whose
 /// capacities are 80 to 95 % of an even share.
-fn agents(seed: u64) -> Instance {
+/*>>assignment_instance*/ fn agents(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "agents");
     let mut table = |min, max| -> Vec<Vec<u64>> {
         (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect()
@@ -84,6 +84,7 @@ fn agents(seed: u64) -> Instance {
         table(15, 25).iter().map(|row| row.iter().map(|&cost| cost as i64).collect()).collect();
     let load = table(5, 25);
     let share = [80, 88, 95][seed as usize % 3];
+    // The divisor is 5 agents times 100 percent.
     let capacity: Vec<u64> = load.iter().map(|row| row.iter().sum::<u64>() * share / 500).collect();
     Box::new(move || {
         steps(&generalized_assignment::search(&cost, &load, &capacity, Budget::SECONDS))

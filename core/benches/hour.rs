@@ -20,8 +20,8 @@ use switchyard::scenario::{Input, Scenario};
 use switchyard::session::Session;
 
 const HOUR: u64 = 3_600_000_000;
-const MB_MAX: f64 = 200.0;
-const MS_MAX: f64 = 100.0;
+/*>>MEMORY_MB_MAX*/ const MB_MAX: f64 = 200.0;
+/*>>SEEK_MS_MAX*/ const MS_MAX: f64 = 100.0;
 /// The number of random seeks.
 const SEEKS: usize = 300;
 
@@ -42,7 +42,7 @@ workload: [{arrivals: {poisson: {rate: 45}}, service: {exponential: {mean: 1s}}}
 }
 
 /// The measurements of one run.
-struct Measured {
+/*>>Measurements*/ struct Measured {
     events: u64,
     simulating_ms: f64,
     mean_ms: f64,
@@ -134,8 +134,7 @@ mod browser {
     #[wasm_bindgen_test]
     fn hour_long_session_stays_within_limits() {
         for (name, scenario) in super::scenarios() {
-            // WebAssembly memory never shrinks, so the second run includes what the first one
-            // allocated.
+            // WebAssembly memory never shrinks, so the second run includes what the first one allocated. It is counted in pages of 64 KiB, 16 to the MB.
             let memory = || core::arch::wasm32::memory_size(0) as f64 / 16.0;
             let measured = super::measure(scenario, js_sys::Date::now, memory);
             console_log!("hour/{}", super::describe(name, &measured));

@@ -31,7 +31,7 @@ const UNTAINTED_SCORE: i64 = 300;
 /// CPU in millicores and memory in bytes.
 type CpuAndMemory = [i64; 2];
 
-fn sizes(node: u32) -> CpuAndMemory {
+/*>>node_capacity*/ fn sizes(node: u32) -> CpuAndMemory {
     [[4_000, 16 << 30], [8_000, 32 << 30], [16_000, 32 << 30], [32_000, 128 << 30]]
         [node as usize * 7 % 4]
 }
@@ -41,8 +41,9 @@ fn request(kind: usize) -> CpuAndMemory {
     [100 + 170 * kind, (256 + 301 * kind) << 20]
 }
 
-fn kind(pod: usize) -> usize {
-    pod * 7 % 10
+/*>>pod_kind*/ fn kind(pod: usize) -> usize {
+    // 7 is coprime to 10, so this cycles through all ten kinds in a mixed order.
+pod * 7 % 10
 }
 
 /// The capacity and usage of one resource on a node.
@@ -227,14 +228,16 @@ fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
     (scheduler, templates)
 }
 
-fn choices(criterion: &mut Criterion) {
+/*>>constrained_placement*/ fn choices(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("choices");
     group.sample_size(10);
     let by_scan = with_selective_pods(Search::Scan);
     let by_index = with_selective_pods(Search::Index);
-    let expected = place_pods(&mut by_scan.0.clone(), &by_scan.1, 1_000);
+    let (scan_scheduler, scan_templates) = &by_scan;
+let (index_scheduler, index_templates) = &by_index;
+let expected = place_pods(&mut scan_scheduler.clone(), scan_templates, 1_000);
     assert_eq!(
-        place_pods(&mut by_index.0.clone(), &by_index.1, 1_000),
+        place_pods(&mut index_scheduler.clone(), index_templates, 1_000),
         expected,
         "the decisions are the same"
     );
