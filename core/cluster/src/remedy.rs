@@ -40,16 +40,16 @@ pub struct Remedy {
 
 /// Returns the remedies for `pod`, ordered by what they affect: the pod alone, one node, the
 /// workload's constraints, other pods, and finally cost.
-pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
-    let trial =
+/*>>find_remedies*/ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
+    let search =
         Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
-    let mut remedies = vec![trial.request_less(), trial.uncordon(), trial.tolerate()];
+    let mut remedies = vec![search.request_less(), search.uncordon(), search.tolerate()];
     // A daemon pod is only useful on its own node.
     let can_move = pod.controller != Controller::Daemon;
     if can_move {
-        remedies.extend([trial.drop_selector(), trial.allow_skew(), trial.relax_affinity()]);
+        remedies.extend([search.drop_selector(), search.allow_skew(), search.relax_affinity()]);
     }
-    remedies.extend([trial.preempt(), can_move.then(|| trial.add_node()).flatten()]);
+    remedies.extend([search.preempt(), can_move.then(|| search.add_node()).flatten()]);
     remedies.into_iter().flatten().collect()
 }
 
@@ -96,7 +96,7 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     })
 }
 
-/// Formats a required amount, rounding bytes up. [`amount`] would round them down.
+/// Formats a required amount, rounding bytes up. [`amount`] would round them down, except for multiples of 256 MiB below 1 TiB.
 fn format_rounded_up(resource: &str, value: i64) -> String {
     if is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
         format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64))
@@ -106,7 +106,7 @@ fn format_rounded_up(resource: &str, value: i64) -> String {
 }
 
 /// The context for trying out remedies for one pending pod.
-struct Trial<'a> {
+/*>>RemedySearch*/ struct Trial<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
     template: &'a PodTemplate,
@@ -126,7 +126,7 @@ impl<'a> Trial<'a> {
         Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
     }
 
-    fn failing_only(&self, gate: Gate<'static>) -> impl Iterator<Item = &'a Verdict> + use<'a> {
+    /*>>verdicts_failing_only*/ fn failing_only(&self, gate: Gate<'static>) -> impl Iterator<Item = &'a Verdict> + use<'a> {
         self.verdicts
             .iter()
             .filter(move |verdict| verdict.fails_only(|failed_gate| failed_gate == gate))

@@ -31,7 +31,7 @@ pub struct Repack {
 
 /// A node that becomes empty.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Freed {
+/*>>FreedNode*/ pub struct Freed {
     /// The name of the node.
     pub node: String,
     /// The pod moves that empty the node.
@@ -40,7 +40,7 @@ pub struct Freed {
 
 /// A node that cannot be emptied.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Kept {
+/*>>KeptNode*/ pub struct Kept {
     /// The name of the node.
     pub node: String,
     /// The pod that prevents the node from being emptied, if a pod is the cause.
@@ -200,12 +200,13 @@ impl Snapshot {
         id: NodeId,
     ) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
         let mut pods_to_move: Vec<&Pod> = self.movable_pods(id).collect();
+        // The bitwise negation sorts the largest pod first.
         order::sort_by_key(&mut pods_to_move, |pod| {
             let requested = |resource: &str| {
                 self.cluster()
                     .requests(pod.template)
                     .find(|(name, _)| *name == resource)
-                    .map_or(0, |request| request.1)
+                    .map_or(0, |(_, amount)| amount)
             };
             (!self.dominant_share(id, requested), 0)
         });

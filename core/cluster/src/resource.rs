@@ -11,9 +11,9 @@ pub(super) use switchyard_import::kubernetes::spec::PORT_PREFIX;
 pub(super) const CPU: &str = "cpu";
 pub(super) const MEMORY: &str = "memory";
 /// The name prefix of the synthetic resources that model volume topologies.
-pub(super) const VOLUME: &str = "volume ";
-/// The amount of a volume's synthetic resource on a node that can reach the volume.
-pub(super) const UNLIMITED: i64 = 1 << 40;
+/*>>VOLUME_PREFIX*/ pub(super) const VOLUME: &str = "volume ";
+/// The amount of a volume's synthetic resource on a node where any number of pods can use the volume.
+/*>>UNLIMITED_VOLUMES*/ pub(super) const UNLIMITED: i64 = 1 << 40;
 pub(super) const MEBIBYTE: i64 = 1 << 20;
 
 /// Returns whether `resource` is real, rather than a synthetic resource for a port or a volume.

@@ -58,7 +58,7 @@ impl<'a> Rollout<'a> {
     /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect`
     /// extended by the side effects, and the first new pod's node. Returns `None` if the number of
     /// running pods does not increase.
-    pub fn describe(
+    /*>>simulate*/ pub fn describe(
         &self,
         change: Sentence,
         effect: Sentence,
@@ -124,6 +124,7 @@ impl<'a> Rollout<'a> {
         }
         let unrestricted = self.rolling(surge, replicas);
         if unrestricted.new.len() == replicas {
+            // Each bound is about a quarter above the previous one, which limits the trials.
             let bounds =
                 std::iter::successors(Some(unavailable + 1), |bound| Some(bound + 1 + bound / 4));
             let mut tried = bounds

@@ -31,12 +31,12 @@ impl Phrase {
 
 /// Substitutes `values` into `template`. `{0}` is the first value, and `{0|node|nodes}` selects the
 /// singular or plural by that value.
-pub fn fill(template: &str, values: &[String]) -> String {
+/*>>fill_template*/ pub fn fill(template: &str, values: &[String]) -> String {
     switchyard_text::fill_template(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// Joins the first three `names` with commas, followed by the number of omitted names.
-pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
+/*>>format_name_list*/ pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     match names.split_at_checked(3) {
         Some((first, rest)) if !rest.is_empty() => format!("{} +{}", first.join(", "), rest.len()),
         _ => names.join(", "),
@@ -44,7 +44,7 @@ pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
 }
 
 /// Formats a duration in at most two units, such as `90 s` or `2 min 30 s`.
-pub fn span(seconds: u64) -> String {
+/*>>format_duration*/ pub fn span(seconds: u64) -> String {
     let (major, major_unit, minor, minor_unit) = match seconds {
         0..120 => (seconds, "s", 0, ""),
         120..3_600 => (seconds / 60, "min", seconds % 60, "s"),

@@ -86,7 +86,7 @@ const DIGITS_MAX: usize = 7;
 
 /// The treatment of names in a shared cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Names {
+/*>>NameHandling*/ pub enum Names {
     /// Names are left unchanged.
     Kept,
     /// Names, labels, taints and images are numbered, and messages are left out.
@@ -97,7 +97,7 @@ pub enum Names {
 ///
 /// # Errors
 /// Returns an error if a file is invalid.
-pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
+/*>>export_for_sharing*/ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
     with_items(files, &mut |items| {
         let aliases = (names == Names::Anonymous).then(|| Aliases::from_items(items));
         let mut writer =
@@ -118,6 +118,7 @@ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
 /// Encodes the output of [`shared`] as a URL fragment. Returns `None` if it is too large for a
 /// link.
 pub fn to_link(list: &str) -> Option<String> {
+    // 6 is zlib's default compression level.
     let packed =
         (list.len() <= UNPACKED_LIMIT).then(|| compress_to_vec_zlib(list.as_bytes(), 6))?;
     Some(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(packed)))
@@ -339,7 +340,7 @@ impl Writer {
         self.out += &serde_json::to_string(text).expect("every text is JSON");
     }
 
-    fn separate(&mut self) {
+    /*>>write_separator*/ fn separate(&mut self) {
         if !self.out.ends_with(['[', '{']) {
             self.out.push(',');
         }

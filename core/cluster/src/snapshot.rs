@@ -32,7 +32,7 @@ pub struct Snapshot {
 
 /// An error from reading or querying a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Refusal {
+/*>>ClusterError*/ pub enum Refusal {
     /// A file cannot be read.
     File {
         /// The name of the file.
@@ -70,13 +70,13 @@ impl Snapshot {
     }
 
     /// Returns the name (`namespace/name`) and ID of each bound pod.
-    pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
+    /*>>bound_pods*/ pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
         self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound_id?)))
     }
 
     /// Returns the name of each pod that waits for a node, with its template ID in
     /// [`Self::scheduler`].
-    pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
+    /*>>pending_pods*/ pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
         self.pods
             .iter()
             .filter(|pod| pod.is_unscheduled())

@@ -13,7 +13,7 @@ use run::{Caveats, Run};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of pods that scaling may add.
-const ADDED_MAX: u32 = 10_000;
+/*>>ADDED_PODS_MAX*/ const ADDED_MAX: u32 = 10_000;
 
 /// A hypothetical change to a cluster. Nodes are specified by name, or as `zone=NAME`, `pool=NAME`
 /// or `LABEL=VALUE`.
@@ -40,10 +40,9 @@ pub struct WhatIf {
     pub moves: Vec<Move>,
     /// The pods that end up blocked, pending or lost, grouped by cause.
     pub setbacks: Vec<Setback>,
-    /// The workloads that are without a ready pod for a while.
+    /// One sentence for each workload that loses its last ready pod, temporarily or permanently.
     pub outages: Vec<Sentence>,
-    /// The number of ready pods over time, as `(time, count)`: the initial count, then one entry
-    /// for each time it changes.
+    /// The number of ready pods other than daemon pods over time, as `(time, count)`: the initial count, then one entry for each time at which a pod's readiness changes.
     pub ready: Vec<(u64, usize)>,
 }
 
@@ -57,7 +56,7 @@ pub struct Move {
     pub from: Option<String>,
     /// The new node.
     pub to: String,
-    /// The time at which the pod stops serving on the previous node.
+    /// The time at which the pod stops serving on the previous node, or 0 if it had none.
     pub down: u64,
     /// The time at which the pod begins to start on the new node.
     pub bound: u64,

@@ -1,5 +1,4 @@
-//! Claims, volumes and storage classes: whether a claim holds its pod back, and to which nodes it
-//! ties it.
+//! Claims, volumes and storage classes: whether a claim blocks the scheduling of its pod, and to which nodes it restricts the pod.
 //!
 //! The rules are those of the scheduler's plugins VolumeBinding, VolumeZone and VolumeRestrictions.
 //! Limits on attached volumes and storage capacity are left out.
@@ -37,7 +36,7 @@ pub struct Storage {
     /// Whether any claim is ReadWriteOncePod. If so, all nodes form one domain of the topology
     /// [`VOLUME`].
     has_exclusive: bool,
-    /// Claims that pods name, whose volumes are not in the files.
+    /// The claims that pods mount for which the claim or its volume is missing from the input files, as `namespace/name`.
     pub unknown_claims: BTreeSet<String>,
 }
 
@@ -181,7 +180,7 @@ impl Storage {
             };
         }
         // Each node counts the free volumes that it reaches, which is exact for local ones.
-        if source.iter().all(|entry| entry.1 == 1)
+        if source.iter().all(|(_, count)| *count == 1)
             && source.iter().any(|(terms, _)| !node::format_terms(terms).contains(HOSTNAME))
         {
             pod.facts.unchecked_if_shared.push(format!("PersistentVolume ({class_name})"));
@@ -224,7 +223,7 @@ impl Storage {
         free.map(|volume| (node_terms(volume), pods_per_volume)).chain(provisioned).collect()
     }
 
-    fn confine(
+    /*>>restrict_to_source*/ fn confine(
         &mut self,
         cluster: &Cluster,
         pod: &mut PodDraft,
@@ -284,7 +283,7 @@ fn volume_count(source: &VolumeSource, node: &Node) -> i64 {
 }
 
 /// Returns terms that match every node, by requiring a non-empty name.
-fn everywhere() -> Vec<NodeTerm> {
+/*>>match_all_nodes*/ fn everywhere() -> Vec<NodeTerm> {
     vec![NodeTerm {
         fields: [Requirement::differs("metadata.name", "")].into_iter().collect(),
         ..NodeTerm::default()

@@ -16,8 +16,8 @@ pub struct WorkloadBuilder {
     pub owner: Owner,
     /// The newest pod, with its creation time.
     newest: Option<(Option<i64>, ModelPod)>,
-    /// The seconds that the newest ready pod took to start.
-    startup: Option<u32>,
+    /// The startup time, in seconds, of the last ready pod that was the newest pod when it was added.
+    /*>>startup_seconds*/ startup: Option<u32>,
     /// Number of pods that are not being deleted.
     pub pod_count: u32,
     /// The StatefulSet ordinals of the pods that are not being deleted.
@@ -70,6 +70,7 @@ impl WorkloadBuilder {
                 break;
             }
         }
+        // Kubernetes' default for both `maxSurge` and `maxUnavailable`.
         let quarter = IntOrPercent::Percent(25);
         let update_strategy = match key.kind.as_str() {
             "Deployment" => owner

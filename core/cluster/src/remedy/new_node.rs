@@ -44,8 +44,9 @@ impl<'a> Trial<'a> {
                 .iter()
                 .any(|(name, amount)| node::allocatable(snapshot.node(*id), name) < *amount)
         };
-        // Nodes that are large enough come first; ties are ordered by CPU, then by memory.
+        // Nodes that are large enough come first; ties are ordered by CPU, then by memory in units of 4 MiB, which fits in 32 bits.
         order::sort_by_key(&mut models, |model| {
+            // A model is a node's ID and the resources needed on its copy.
             let size = |resource| node::allocatable(snapshot.node(model.0), resource) as u64;
             (u64::from(is_too_small(model)) << 63 | size(CPU), (size(MEMORY) >> 22) as u32)
         });
@@ -53,10 +54,9 @@ impl<'a> Trial<'a> {
             .iter()
             .take(TRIALS_MAX)
             .find(|(id, needed)| self.fits_on_copy(*id, needed).is_some())?;
-        let model_node = snapshot.node(model.0);
-        let sizes: Vec<String> = model
-            .1
-            .iter()
+        let (model_id, needed_resources) = model;
+let model_node = snapshot.node(*model_id);
+        let sizes: Vec<String> = needed_resources.iter()
             .map(|(name, needed)| format!("{} {name}", format_rounded_up(name, *needed)))
             .collect();
         let change = if is_too_small(model) { Phrase::AddLargerNode } else { Phrase::AddNode };

@@ -14,8 +14,7 @@ use switchyard_algorithms::kube::{
 #[derive(Default)]
 pub struct Queue {
     by_template: BTreeMap<TemplateId, VecDeque<usize>>,
-    /// The first pod of each per-template queue that is due to be tried. Invariant: a non-empty
-    /// queue is active, parked, or being tried.
+    /// The first pod of each per-template queue that is due to be tried, as `(priority, pod index, template)`. Invariant: a non-empty queue is active, parked, or being tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
     parked: BTreeSet<TemplateId>,
     /// Whether a pod that tolerates a cordon has ever been parked. Until then, capacity freed by a
@@ -54,7 +53,7 @@ impl Queue {
 
     /// Handles the arrival or departure of a pod: wakes the parked pods whose constraints select
     /// it, or that its constraints select.
-    pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
+    /*>>on_pod_change*/ pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
         let selects = |subject: &PodTemplate, other: &PodTemplate| {
             selectors(subject).any(|selector| selector.matches(&other.labels))
@@ -68,7 +67,7 @@ impl Queue {
     }
 
     /// Wakes the pods that may fit now that a node has more free capacity or accepts pods again.
-    pub fn on_capacity(&mut self, cluster: &Cluster, id: NodeId) {
+    /*>>on_capacity_freed*/ pub fn on_capacity(&mut self, cluster: &Cluster, id: NodeId) {
         if node::get(cluster, id).unschedulable && !self.awaits_cordoned {
             return;
         }
@@ -85,7 +84,7 @@ impl Queue {
 
     /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints,
     /// because their domains change.
-    pub fn on_taints(&mut self, cluster: &Cluster) {
+    /*>>on_taints_change*/ pub fn on_taints(&mut self, cluster: &Cluster) {
         self.wake(cluster, &|_, pod| {
             pod.spread.iter().any(|constraint| {
                 constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor

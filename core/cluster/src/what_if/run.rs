@@ -34,7 +34,7 @@ enum Event {
     Gone(usize),
     Ready(usize),
     /// A pod's toleration of its unreachable node runs out.
-    Expired(usize),
+    /*>>TolerationExpired*/ Expired(usize),
     /// A node has restarted.
     Restarted(NodeId),
 }
@@ -87,6 +87,7 @@ impl<'a> Run<'a> {
         let cluster = snapshot.cluster();
         let priorities =
             snapshot.pods.iter().map(|pod| cluster.pod_template(pod.template).priority);
+        // A percentage of 0 selects kube-scheduler's adaptive default.
         let sampling = if cluster.nodes().count() > UNSAMPLED_NODES_MAX {
             Sampling::Percentage(0)
         } else {
@@ -143,7 +144,7 @@ impl<'a> Run<'a> {
         pod_index
     }
 
-    fn note_readiness(&mut self, pod_index: usize) {
+    /*>>record_readiness*/ fn note_readiness(&mut self, pod_index: usize) {
         let pod = &self.pods[pod_index].pod;
         let workload =
             pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
@@ -165,7 +166,7 @@ impl<'a> Run<'a> {
     fn advance(&mut self, is_done: &dyn Fn(&Self) -> bool) -> bool {
         loop {
             while let Some(Reverse((_, event))) =
-                self.events.peek().copied().filter(|next| next.0.0 <= self.now)
+                self.events.peek().copied().filter(|Reverse((time, _))| *time <= self.now)
             {
                 self.events.pop();
                 self.on_event(event);
@@ -360,7 +361,7 @@ impl<'a> Run<'a> {
         let sharers = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
             workload => {
-                workload.map_or(1, |pod_index| self.snapshot.workloads[pod_index].sharer_count())
+                workload.map_or(1, |workload_index| self.snapshot.workloads[workload_index].sharer_count())
             }
         };
         self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));

@@ -44,12 +44,12 @@ trait Edit: Sized {
     }
 
     /// Makes the pod a replica of the Deployment `web`.
-    fn deployed(self) -> Self {
+    /*>>in_web_deployment*/ fn deployed(self) -> Self {
         self.label("pod-template-hash", "5d8f").owned_by("ReplicaSet", "web-5d8f")
     }
 
     /// Adds an anti-affinity that keeps the pod off nodes that run a pod of `app`.
-    fn avoiding(self, app: &str) -> Self {
+    /*>>with_anti_affinity*/ fn avoiding(self, app: &str) -> Self {
         let term =
             json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
         self.with_field(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
@@ -106,7 +106,7 @@ fn file(text: impl ToString) -> File {
     File { name: "dump".to_owned(), bytes: text.to_string().into_bytes() }
 }
 
-fn list(items: &[Value]) -> File {
+/*>>list_file*/ fn list(items: &[Value]) -> File {
     file(json!({"apiVersion": "v1", "kind": "List", "items": items}))
 }
 
@@ -116,7 +116,7 @@ fn cluster(items: &[Value]) -> Snapshot {
 }
 
 #[track_caller]
-fn cause(items: &[Value], name: &str) -> String {
+/*>>pending_cause*/ fn cause(items: &[Value], name: &str) -> String {
     cluster(items).why(name).unwrap().cause.text
 }
 
@@ -124,7 +124,7 @@ fn array_items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn example() -> Snapshot {
+/*>>example_cluster*/ fn example() -> Snapshot {
     Snapshot::read(&[file(EXAMPLE)]).unwrap()
 }
 

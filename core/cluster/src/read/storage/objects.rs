@@ -42,6 +42,7 @@ impl MountedClaim {
 /// A PersistentVolumeClaim, or the template of one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Claim {
+    /// Whether the claim exists in the cluster. It is `false` for a template.
     pub exists: bool,
     /// The name of the claim's volume, or empty if it names none.
     pub volume: String,
@@ -83,7 +84,7 @@ impl Claim {
 
     /// Reads a claim template. Its phase is ignored, because the API server sets a StatefulSet's
     /// templates to `Pending`.
-    pub fn template(node: &Node) -> Result<Self, ReadError> {
+    /*>>from_template*/ pub fn template(node: &Node) -> Result<Self, ReadError> {
         Ok(Self { exists: false, is_bound: true, ..Self::from_yaml(node)? })
     }
 
@@ -134,7 +135,7 @@ impl Volume {
         })
     }
 
-    pub fn suits(&self, claim: &Claim, class: &str) -> bool {
+    /*>>can_satisfy*/ pub fn suits(&self, claim: &Claim, class: &str) -> bool {
         self.is_available
             && (self.class == class && self.size >= claim.size && self.is_block == claim.is_block)
             && claim.modes.iter().all(|mode| self.modes.contains(mode))
@@ -201,6 +202,7 @@ fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
     let mut same_keys = Vec::new();
     let mut current_keys = Vec::new();
     let mut unlabelled = Vec::new();
+    // The first key of each list is the current one.
     for (key, current_key) in
         [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0])))
     {

@@ -49,7 +49,7 @@ impl Run<'_> {
 
     /// Makes `nodes` unreachable. The Node objects remain, so their zones still count in spread
     /// constraints.
-    pub fn lose(&mut self, nodes: &[NodeId]) {
+    /*>>make_unreachable*/ pub fn lose(&mut self, nodes: &[NodeId]) {
         let mut lost_by_zone: BTreeMap<&str, u32> = BTreeMap::new();
         for id in nodes {
             node::edit(&mut self.scheduler, *id, |node| {
@@ -81,7 +81,7 @@ impl Run<'_> {
 
     /// Returns the indices of a workload's pods, ending with those that scaling down deletes first:
     /// unbound, then unready, then the newest pods, or the highest ordinals in a StatefulSet.
-    pub fn replicas(&self, workload: usize) -> Vec<usize> {
+    /*>>replica_indices*/ pub fn replicas(&self, workload: usize) -> Vec<usize> {
         let pods = &self.snapshot.pods;
         let name = &self.snapshot.workloads[workload].name;
         let is_replica = |pod: &Pod| {

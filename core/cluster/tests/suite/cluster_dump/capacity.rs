@@ -59,7 +59,7 @@ struct RandomCluster {
     min_ready: Vec<usize>,
 }
 
-struct Placed {
+/*>>PlacedPod*/ struct Placed {
     app: usize,
     node: usize,
     /// The requested millicores and mebibytes.

@@ -5,7 +5,7 @@ use serde_json::json;
 use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
 
 /// A node and a pod as `kubectl` prints them, including fields that the analysis ignores.
-const PRINTED: &str = "\
+/*>>KUBECTL_ITEMS*/ const PRINTED: &str = "\
 - apiVersion: v1
   kind: Node
   metadata:
@@ -39,12 +39,12 @@ const PRINTED: &str = "\
 
 /// Returns a List with two header lines followed by `count` copies of [`PRINTED`], each 29 lines
 /// long.
-fn printed(count: usize) -> String {
+/*>>kubectl_list*/ fn printed(count: usize) -> String {
     let items: String = (0..count).map(|n| PRINTED.replace("-N", &format!("-{n}"))).collect();
     format!("apiVersion: v1\nitems:\n{items}kind: List\n")
 }
 
-fn refusal(text: &str) -> String {
+/*>>read_error*/ fn refusal(text: &str) -> String {
     Snapshot::read(&[file(text)]).unwrap_err().to_string()
 }
 

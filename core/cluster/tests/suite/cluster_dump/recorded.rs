@@ -101,7 +101,7 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
     }
 }
 
-fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
+/*>>rejected_node_count*/ fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
     let before =
         std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
     before

@@ -24,7 +24,7 @@ fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {
     map.as_object().into_iter().flatten()
 }
 
-fn labelled(nodes: &Value) -> impl Iterator<Item = Value> {
+/*>>labelled_nodes*/ fn labelled(nodes: &Value) -> impl Iterator<Item = Value> {
     entries(nodes)
         .map(|(name, labels)| node(name, 4, 8).with_field(&["metadata", "labels"], labels.clone()))
 }

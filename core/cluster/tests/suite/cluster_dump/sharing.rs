@@ -7,7 +7,7 @@ use switchyard_cluster::{
 };
 
 /// Builds a cluster in which every name chosen by its owners contains `acme`.
-fn private() -> File {
+/*>>private_dump*/ fn private() -> File {
     let host = |name| {
         let node = node(name, 4, 8).label(ZONE, "acme-east").label("acme.com/tier", "acme-gold");
         node.label("account", "123456789012")
@@ -54,13 +54,13 @@ fn private() -> File {
     ])
 }
 
-pub fn anonymous(original: &File) -> File {
+/*>>anonymize*/ pub fn anonymous(original: &File) -> File {
     file(shared(std::slice::from_ref(original), Names::Anonymous).unwrap())
 }
 
 /// Returns the query results for every pending pod, node and workload without any names: nodes
 /// appear as indices, and sentences as their phrases.
-pub fn answers(dump: &File) -> Vec<String> {
+/*>>query_results*/ pub fn answers(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let overview = snapshot.overview();
     let mut results = Vec::new();

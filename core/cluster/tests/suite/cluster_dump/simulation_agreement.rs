@@ -8,12 +8,11 @@ use switchyard_cluster::Snapshot;
 use switchyard_import::{Imported, open};
 use switchyard_world::world::World;
 
-fn imported(items: &[Value]) -> Imported {
+/*>>import_items*/ fn imported(items: &[Value]) -> Imported {
     open("k.json", &list(items).bytes).unwrap()
 }
 
-/// Simulates `items`. Returns the number of `web` containers that end up ready or completed, and
-/// the importer's notes.
+/// Simulates `items`. Returns the number of `web` pods that end up ready or completed, and the importer's notes.
 fn run(items: &[Value]) -> (u64, String) {
     let Imported { scenario, ignored } = imported(items);
     let mut world = World::new(&scenario).unwrap();
@@ -26,7 +25,7 @@ fn run(items: &[Value]) -> (u64, String) {
     )
 }
 
-fn web(millicores: u64) -> Value {
+/*>>web_pod*/ fn web(millicores: u64) -> Value {
     pod("web", "", millicores, 64)
 }
 
@@ -38,7 +37,7 @@ fn running(pod: Value) -> Value {
     pod.with_field(&["status", "phase"], json!("Running"))
 }
 
-fn cpu(amounts: &str, cores: u64) -> Value {
+/*>>container_with_cpu*/ fn cpu(amounts: &str, cores: u64) -> Value {
     json!({"resources": {amounts: {"cpu": cores}}})
 }
 
@@ -211,7 +210,8 @@ fn simulation_and_analysis_apply_constraints_identically() {
         .with_field(&["spec", "template", "spec", "nodeName"], json!("n2"));
     let items = [tainted[0].clone(), pinned];
     assert!(cluster(&items).why("web").unwrap().schedulable);
-    assert_eq!(run(&items).0, 1);
+    let (ready, _) = run(&items);
+assert_eq!(ready, 1);
 }
 
 #[test]

@@ -12,7 +12,7 @@ fn with_condition(object: Value, kind: &str, status: &str) -> Value {
     )
 }
 
-fn drained(extra: &[Value]) -> WhatIf {
+/*>>drain_first_node*/ fn drained(extra: &[Value]) -> WhatIf {
     let items = [&[node("n1", 4, 8), node("n2", 4, 8)], extra].concat();
     cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()
 }

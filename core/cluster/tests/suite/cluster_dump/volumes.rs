@@ -6,14 +6,14 @@ use serde_json::{Value, json};
 use switchyard_cluster::Change;
 
 /// Returns two nodes: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
-fn zones() -> [Value; 2] {
+/*>>nodes_in_two_zones*/ fn zones() -> [Value; 2] {
     [
         node("a1", 4, 8).label(ZONE, "a"),
         node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true)),
     ]
 }
 
-fn mounting(pod: Value, claim: &str) -> Value {
+/*>>with_claim*/ fn mounting(pod: Value, claim: &str) -> Value {
     pod.spec("volumes", json!([{"persistentVolumeClaim": {"claimName": claim}}]))
 }
 
@@ -36,7 +36,7 @@ fn with_disk_class(object: Value) -> Value {
     object.spec("storageClassName", json!("disk"))
 }
 
-fn in_zone_b() -> Value {
+/*>>class_in_zone_b*/ fn in_zone_b() -> Value {
     class("csi").with_field(
         &["allowedTopologies"],
         json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]),

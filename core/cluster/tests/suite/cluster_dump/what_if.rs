@@ -63,7 +63,7 @@ fn percentages_of_budgets_are_rounded_up() {
     let at_once = |rule| {
         moves(&on_three_nodes(&[budget("web", rule, json!("34%"))], &drain("n1")))
             .iter()
-            .filter(|pod_move| pod_move.1 == 0)
+            .filter(|(_, down_at, _)| *down_at == 0)
             .count()
     };
     // 34 % of 3 rounds up to 2.
