@@ -30,12 +30,14 @@ impl MessageName {
 
     /// Returns the name of the message in the protocol's literature.
     pub fn name(self) -> &'static str {
-        self.entry().0
+        let (name, _) = *self.entry();
+name
     }
 
     /// Returns the protocol-independent purpose of the message.
     pub fn purpose(self) -> Purpose {
-        self.entry().1
+        let (_, purpose) = *self.entry();
+purpose
     }
 }
 
@@ -59,7 +61,7 @@ impl schemars::JsonSchema for MessageName {
 
     fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
         let mut names: Vec<_> =
-            super::MESSAGES.iter().flat_map(|kinds| kinds.iter().map(|kind| kind.0)).collect();
+            super::MESSAGES.iter().flat_map(|kinds| kinds.iter().map(|(name, _)| *name)).collect();
         names.sort_unstable();
         names.dedup();
         schemars::json_schema!({
@@ -268,8 +270,7 @@ macro_rules! protocols {
                 }
             }
 
-            /// Returns whether this reply grants or refuses a request, or `None` if the message is
-            /// no such reply.
+            /// Returns `Some(true)` if this reply grants a request, `Some(false)` if it refuses one, and `None` for other messages.
             pub fn grants(&self) -> Option<bool> {
                 match self {
                     $(Self::$Name(message) => message.grants()),+

@@ -32,7 +32,7 @@ impl Ballot {
 
     /// Returns the ballot of `owner` in the next round.
     #[must_use]
-    pub const fn outbid(self, owner: ReplicaId) -> Self {
+    /*>>next_round_for*/ pub const fn outbid(self, owner: ReplicaId) -> Self {
         Self::new(self.round() + 1, owner)
     }
 }

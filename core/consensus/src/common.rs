@@ -6,30 +6,30 @@ use super::{AnyParams, Outbox, Plan, Protocol, Reads};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{KeyedValues, Param, ParamKind};
 
-pub(super) const NODES: Param = nodes("How many control nodes; a majority of them has to work.", 3);
-pub(super) const TIMEOUT_MIN: Param = duration_param(
+/*>>NODES_PARAM*/ pub(super) const NODES: Param = nodes("How many control nodes; a majority of them has to work.", 3);
+/*>>TIMEOUT_MIN_PARAM*/ pub(super) const TIMEOUT_MIN: Param = duration_param(
     "election_timeout_min",
     "The shortest wait for a leader; short ones depose healthy leaders.",
     150,
 );
-pub(super) const TIMEOUT_MAX: Param = duration_param(
+/*>>TIMEOUT_MAX_PARAM*/ pub(super) const TIMEOUT_MAX: Param = duration_param(
     "election_timeout_max",
     "The longest wait; a wide range makes split votes rare.",
     300,
 );
-pub(super) const HEARTBEAT: Param = duration_param(
+/*>>HEARTBEAT_PARAM*/ pub(super) const HEARTBEAT: Param = duration_param(
     "heartbeat",
     "How often a leader sends heartbeats; well below the election timeout.",
     50,
 );
-pub(super) const SNAPSHOT_ENTRIES: Param = count_param(
+/*>>SNAPSHOT_ENTRIES_PARAM*/ pub(super) const SNAPSHOT_ENTRIES: Param = count_param(
     "snapshot_entries",
     "Take a snapshot after so many entries; 0 for never.",
     0,
     1_000,
 );
 
-pub(super) const fn reads(default: Reads) -> Param {
+/*>>reads_param*/ pub(super) const fn reads(default: Reads) -> Param {
     Param {
         key: "reads",
         help: "How reads are answered: through the log, or at once and perhaps stale.",
@@ -53,7 +53,7 @@ pub(super) fn replica_plan(values: KeyedValues<'_>, params: AnyParams) -> Box<Pl
 
 /// Settings for timers, log compaction and reads that several protocols share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Common {
+/*>>CommonParams*/ pub struct Common {
     /// The minimum and maximum election timeout.
     pub timeout: [Duration; 2],
     /// The interval at which a leader sends heartbeats and unanswered messages are retransmitted.
@@ -102,7 +102,8 @@ impl Common {
 
     #[inline]
     pub(super) fn set_timeout<P: Protocol>(&self, timer: P::Timer, out: &mut Outbox<P>) {
-        out.set_timer(timer, self.timeout[0], self.timeout[1]);
+        let [min, max] = self.timeout;
+out.set_timer(timer, min, max);
     }
 
     pub(super) fn set_heartbeat<P: Protocol>(&self, timer: P::Timer, out: &mut Outbox<P>) {

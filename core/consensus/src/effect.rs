@@ -10,7 +10,7 @@ use switchyard_base::ids::ReplicaId;
 #[derive(Clone)]
 #[repr(u8)] // an explicit tag is faster to read than a niche-encoded one
 pub enum Effect<P: Protocol> {
-    /// Make the write durable before any other effect of the same handler becomes visible.
+    /// Make the write durable before any other effect of the same handler becomes visible, except for messages that [`Protocol::release_early`] accepts.
     Persist(P::Write),
     /// Send `message` to another replica.
     Send {
@@ -229,7 +229,7 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// Applies committed entries.
+    /// Asks the host to apply the committed `entries`, which start at the index `first`.
     #[inline]
     pub fn apply(&mut self, first: Index, entries: Entries<P::Command>) {
         if self.keeps_all {
@@ -238,13 +238,13 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Announces that this replica acts as the leader of `term` from now on.
-    pub fn lead(&mut self, term: Term) {
+    /*>>announce_leadership*/ pub fn lead(&mut self, term: Term) {
         if self.keeps_all {
             self.push_with(|| Effect::Lead { term });
         }
     }
 
-    /// Replaces the state machine's state.
+    /// Asks the host to replace the state machine's state with `state`, which covers the log up to `index`.
     pub fn restore(&mut self, index: Index, state: P::Snapshot) {
         if self.keeps_all {
             self.push_with(|| Effect::Restore { index, state });
@@ -252,7 +252,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Asks for a snapshot.
-    pub fn take_snapshot(&mut self, index: Index) {
+    /*>>request_snapshot*/ pub fn take_snapshot(&mut self, index: Index) {
         if self.keeps_all {
             self.push_with(|| Effect::TakeSnapshot { index });
         }
@@ -266,7 +266,7 @@ impl<P: Protocol> Outbox<P> {
 
     /// Records the reason for a decision.
     #[inline]
-    pub fn note(&mut self, note: P::Note) {
+    /*>>record_reason*/ pub fn note(&mut self, note: P::Note) {
         if self.keeps_notes {
             self.push_with(|| Effect::Note(note));
         }

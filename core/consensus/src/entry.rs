@@ -26,7 +26,7 @@ pub struct Stamp {
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 #[repr(u32)] // the fields of all variants begin at one offset, and are copied as aligned words
 pub enum Payload<C> {
-    /// A no-op: a new leader's first entry, which lets it commit earlier entries.
+    /// A no-op: a new leader's first entry, which lets it commit earlier entries. Protocols other than Raft also use no-ops to order reads or to fill holes.
     Noop,
     /// A command for the state machine.
     Command {
@@ -94,7 +94,7 @@ impl<C> FromIterator<(Stamp, C)> for Batch<C> {
 
 impl<C: Clone> Batch<C> {
     /// Converts the batch into log entries of `term`.
-    pub fn in_term(mut self, term: Term) -> Entries<C> {
+    /*>>into_entries*/ pub fn in_term(mut self, term: Term) -> Entries<C> {
         Arc::make_mut(&mut self.0).iter_mut().for_each(|entry| entry.term = term);
         Entries::shared(self.0, Some(term))
     }
@@ -151,7 +151,7 @@ impl<C> Entries<C> {
     }
 
     /// Keeps at most `count` entries, starting at offset `from`.
-    pub fn keep(&mut self, from: usize, count: usize) {
+    /*>>retain_range*/ pub fn keep(&mut self, from: usize, count: usize) {
         if from == 0 && count >= self.len() {
             return;
         }
@@ -182,7 +182,7 @@ impl<C: Clone> Entries<C> {
     /// Returns at most `count` entries, starting at offset `from`.
     #[inline]
     #[must_use]
-    pub fn cut(&self, from: usize, count: usize) -> Self {
+    /*>>slice*/ pub fn cut(&self, from: usize, count: usize) -> Self {
         match &self.0 {
             Repr::One(entry) if from == 0 && count > 0 => Self(Repr::One(entry.clone())),
             Repr::Many { .. } => {
@@ -197,7 +197,7 @@ impl<C: Clone> Entries<C> {
 
 impl<C: Clone> Entries<C> {
     /// Creates a sequence by cloning `entries`.
-    pub fn copied(entries: &[Entry<C>]) -> Self {
+    /*>>from_slice*/ pub fn copied(entries: &[Entry<C>]) -> Self {
         match entries {
             [entry] => Self::one(entry.clone()),
             several => several.iter().cloned().collect(),

@@ -5,7 +5,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// A replica's own ID and the members of its cluster.
 #[derive(Clone, Copy, Debug, Hash)]
-pub struct Group {
+/*>>ReplicaGroup*/ pub struct Group {
     pub id: ReplicaId,
     /// All members. Invariant: contains `id`.
     pub all: ReplicaSet,
@@ -31,7 +31,7 @@ impl Group {
 
     /// Returns the tally of an election in which `granted` have voted yes and all other members are
     /// pending.
-    pub fn votes(self, granted: ReplicaSet) -> Votes {
+    /*>>vote_tally*/ pub fn votes(self, granted: ReplicaSet) -> Votes {
         Votes { granted, refused: ReplicaSet::EMPTY, pending: self.all.difference(granted) }
     }
 }
@@ -47,7 +47,7 @@ impl Acks {
 
     /// Records that `replica` has acknowledged `index`. A late acknowledgement never lowers the
     /// recorded index.
-    pub fn raise(&mut self, replica: ReplicaId, index: Index) {
+    /*>>record_ack*/ pub fn raise(&mut self, replica: ReplicaId, index: Index) {
         self.0[replica.index()] = self.get(replica).max(index);
     }
 
@@ -57,7 +57,7 @@ impl Acks {
         quorum::reached_by(group.all, reached).unwrap_or(last).min(last)
     }
 
-    pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
+    /*>>peer_views*/ pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
         let next_index = last.next();
         let flow = super::Flow::Replicate;
         peers

@@ -30,7 +30,7 @@ pub struct Suffix<C, S> {
 
 impl<C, S> Suffix<C, S> {
     /// Returns the last index of the log.
-    pub fn last(&self) -> Index {
+    /*>>last_index*/ pub fn last(&self) -> Index {
         self.previous.plus(self.entries.len())
     }
 }
@@ -88,7 +88,7 @@ impl<C: Value, S: Value> Journal<C, S> {
         }
     }
 
-    pub(crate) fn stored(&self, term: Term) -> Stored {
+    /*>>storage_summary*/ pub(crate) fn stored(&self, term: Term) -> Stored {
         Stored { term, base: self.log.base_index(), last: self.log.last_index() }
     }
 }
@@ -96,7 +96,7 @@ impl<C: Value, S: Value> Journal<C, S> {
 /// A journal in memory, and how much of it is committed and applied.
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]
-pub struct Executor<C, S> {
+/*>>LogExecutor*/ pub struct Executor<C, S> {
     journal: Journal<C, S>,
     /// The commit index. Invariant: it only grows, and is an index in the log or the log's base
     /// index.
@@ -120,11 +120,11 @@ impl<C: Value, S: Value> Executor<C, S> {
         &self.journal.log
     }
 
-    pub fn last(&self) -> Index {
+    /*>>last_index*/ pub fn last(&self) -> Index {
         self.log().last_index()
     }
 
-    pub fn commit(&self) -> Index {
+    /*>>commit_index*/ pub fn commit(&self) -> Index {
         self.commit
     }
 
@@ -174,7 +174,7 @@ impl<C: Value, S: Value> Executor<C, S> {
 
     /// Commits and applies entries up to `index` or the end of the log. Returns whether the commit
     /// index advanced.
-    pub fn execute<P: Protocol<Command = C>>(&mut self, index: Index, out: &mut Outbox<P>) -> bool {
+    /*>>commit_up_to*/ pub fn execute<P: Protocol<Command = C>>(&mut self, index: Index, out: &mut Outbox<P>) -> bool {
         let index = index.min(self.last());
         if index <= self.commit {
             return false;
@@ -186,14 +186,14 @@ impl<C: Value, S: Value> Executor<C, S> {
             out.apply(first, entries);
         }
         self.commit = index;
+        // A `snapshot_entries` of 0 is outside the range, and so disables snapshots.
         if (1..=index.since(self.log().base_index())).contains(&self.snapshot_entries) {
             out.take_snapshot(index);
         }
         true
     }
 
-    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns
-    /// the edit to persist.
+    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns the edit to persist. Returns `None` if that entry is already compacted or not yet applied.
     pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
         let term = self
             .log()

@@ -235,7 +235,7 @@ impl<T: Clone + Eq + Hash + Debug + 'static> Value for T {}
 
 /// The inputs for starting or restarting a replica.
 #[derive(Clone, Debug)]
-pub struct Boot<P: Protocol> {
+/*>>StartupConfig*/ pub struct Boot<P: Protocol> {
     /// The replica's ID.
     pub id: ReplicaId,
     /// The protocol's parameters, normally the same for all replicas.
@@ -294,7 +294,7 @@ pub trait Protocol: Clone + Debug + 'static {
     /// if it is unknown.
     fn term_at(&self, index: Index) -> Option<Term>;
 
-    /// Returns the entry at `index`.
+    /// Returns the entry at `index`, or `None` if it is compacted or not in the log.
     fn entry(&self, index: Index) -> Option<&Entry<Self::Command>>;
 
     /// Returns whether the protocol guarantees Log Matching. Implementations override this method,
@@ -315,8 +315,7 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
-    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on
-    /// being the only leader.
+    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on being the only leader. Only primary-backup reports its leases here; Raft's lease appears in [`ReplicaView::lease`].
     fn lease(&self) -> Option<Self::Timer> {
         None
     }

@@ -11,8 +11,7 @@ use std::hash::{Hash, Hasher};
 /// The number of trailing runs that are scanned linearly before falling back to binary search.
 const LINEAR_SCAN_MAX: usize = 16;
 
-/// The maximum length of an owned run. The full capacity is allocated at once, so that a growing
-/// log copies nothing.
+/// The maximum length of an owned run. Unless the run follows a shared run, the full capacity is allocated at once, so that a growing log copies nothing.
 const OWNED_RUN_MAX: usize = 128;
 /// The minimum length at which a batch of commands is shared. Shorter batches are copied, because
 /// many short runs are slow to search. Other entries have to be inspected one by one anyway, so
@@ -92,7 +91,7 @@ impl<C> Default for Log<C> {
 impl<C> Log<C> {
     /// Creates an empty log whose first entry will follow the entry with `base_index` and
     /// `base_term`.
-    pub const fn after(base_index: Index, base_term: Term) -> Self {
+    /*>>with_base*/ pub const fn after(base_index: Index, base_term: Term) -> Self {
         Self {
             base_index,
             base_term,
@@ -204,7 +203,7 @@ impl<C> Log<C> {
         self.memberships.len() < old_membership_count
     }
 
-    /// Discards the entries up to `index`, which becomes the base.
+    /// Discards the entries up to and including `index`, which becomes the base. Does nothing if `index` is outside the log.
     pub fn compact(&mut self, index: Index) {
         let Some(term) = self.term_at(index) else { return };
         self.runs.drain(..self.run_index(index.next()).unwrap_or(self.runs.len()));
@@ -216,7 +215,8 @@ impl<C> Log<C> {
         let started_terms = self.terms.partition_point(|(first, _)| *first <= index.next());
         if let Some(last) = started_terms.checked_sub(1) {
             self.terms.drain(..last);
-            self.terms[0].0 = index.next();
+            let (first, _) = &mut self.terms[0];
+*first = index.next();
         }
         if index == self.last_index {
             self.terms.clear();
@@ -234,7 +234,8 @@ impl<C> Log<C> {
             return None;
         }
         // Most look-ups are near the end of the log.
-        Some(if self.runs.last()?.0 <= index { self.runs.len() - 1 } else { self.search(index) })
+        let (last_run_start, _) = self.runs.last()?;
+Some(if *last_run_start <= index { self.runs.len() - 1 } else { self.search(index) })
     }
 
     fn search(&self, index: Index) -> usize {

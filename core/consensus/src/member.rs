@@ -18,7 +18,7 @@ impl ReplicaSet {
     pub const EMPTY: Self = Self(0);
 
     /// Returns the set of the replicas with IDs below `count`.
-    pub fn first(count: usize) -> Self {
+    /*>>first_n*/ pub fn first(count: usize) -> Self {
         (0..count.min(REPLICAS_MAX) as u8).map(ReplicaId).collect()
     }
 
@@ -139,18 +139,18 @@ impl Membership {
     }
 
     /// Returns whether `id` is a voter in the old or the new configuration.
-    pub const fn votes(&self, id: ReplicaId) -> bool {
+    /*>>is_voter*/ pub const fn votes(&self, id: ReplicaId) -> bool {
         self.voters.contains(id) || self.outgoing.contains(id)
     }
 
     /// Returns all replicas that receive the log: voters and learners.
-    pub const fn everybody(&self) -> ReplicaSet {
+    /*>>all_members*/ pub const fn everybody(&self) -> ReplicaSet {
         self.voters.union(self.outgoing).union(self.learners)
     }
 
     /// Returns the configuration that follows joint consensus, without the outgoing voters.
     #[must_use]
-    pub const fn settled(&self) -> Self {
+    /*>>without_outgoing*/ pub const fn settled(&self) -> Self {
         Self { voters: self.voters, outgoing: ReplicaSet::EMPTY, learners: self.learners }
     }
 }

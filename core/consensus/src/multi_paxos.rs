@@ -56,7 +56,7 @@ pub struct MultiPaxos<C, S> {
     reported_values: Vec<Accepted<C>>,
     /// The last instance for which a leader has sent Accept.
     last_sent: Index,
-    waiting: CommitWaiters,
+    /*>>commit_waiters*/ waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {

@@ -65,8 +65,7 @@ impl<C, S> Default for Storage<C, S> {
 pub enum Write<C, S> {
     /// The new acceptor state of the decree at this index.
     Acceptor(Index, Acceptor<Entries<C>>),
-    /// Chosen values. They are written together with the next promise, so that a restarted replica
-    /// need not learn them again.
+    /// Chosen values. They are written with the next change of acceptor state or a compaction, so that a restarted replica need not learn them again.
     Chosen(Edit<C, S>),
 }
 
@@ -89,7 +88,7 @@ pub struct Paxos<C, S> {
     /// The last log index that the lock holder has assigned to an entry.
     last_assigned: Index,
     backoff: Backoff,
-    waiting: CommitWaiters,
+    /*>>commit_waiters*/ waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for Paxos<C, S> {
@@ -188,7 +187,8 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         // `AcceptWithoutPromise` deliberately lets the accepted ballot exceed the promise. The run
         // continues, to show that two values can then be chosen.
         let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
-        (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
+        let (accepted_ballot, _) = accepted.as_ref()?;
+(*accepted_ballot > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }
 
     fn last_proposed(&self) -> Index {

@@ -90,7 +90,7 @@ pub struct PrimaryBackup<C, S> {
     announced_commit: Index,
     /// The time since the primary was last heard. Used only on backups.
     silence: Silence,
-    waiting: CommitWaiters,
+    /*>>commit_waiters*/ waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
@@ -279,9 +279,10 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     }
 
     fn write(storage: &mut Storage<C, S>, (durable, edit): Write<C, S>) {
-        storage.0 = durable;
+        let (stored_durable, journal) = storage;
+*stored_durable = durable;
         if let Some(edit) = edit {
-            storage.1.edit(edit);
+            journal.edit(edit);
         }
     }
 

@@ -6,7 +6,7 @@ use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
 /// The row labels of the table that compares the protocols, in the order of [`Profile::rosetta`].
-pub const ROSETTA: [&str; 14] = [
+/*>>COMPARISON_ROWS*/ pub const ROSETTA: [&str; 14] = [
     "Term or equivalent",
     "Leader role",
     "Other roles",

@@ -25,7 +25,7 @@ pub const fn majority(voters: usize) -> usize {
 
 /// Returns the highest index that a majority of `voters` has reached, or `None`, meaning no limit,
 /// if there are no voters.
-pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
+/*>>majority_index*/ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     if voters.is_empty() {
         return None;
     }
@@ -48,7 +48,7 @@ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> O
 
 /// Returns the highest index that a quorum of `membership` has reached, or `None`, meaning no
 /// limit, if there are no voters.
-pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
+/*>>quorum_index*/ pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     let incoming = reached_by(membership.voters, &reached);
     if membership.is_joint() {
         match (incoming, reached_by(membership.outgoing, &reached)) {
@@ -61,7 +61,7 @@ pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) ->
 }
 
 /// Returns the current outcome of a majority vote among `voters`.
-pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
+/*>>majority_vote_result*/ pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
     let needed = majority(voters.len());
     let granted = voters.intersection(granted).len();
     let refused = voters.intersection(refused).len();
@@ -75,7 +75,7 @@ pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) 
 }
 
 /// Returns the current outcome of a vote in `membership`, which may be joint.
-pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
+/*>>vote_result*/ pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
     let incoming = vote_among(membership.voters, granted, refused);
     let outgoing = vote_among(membership.outgoing, granted, refused);
     match (incoming, outgoing) {

@@ -162,6 +162,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             waiting_reads: Vec::new(),
             leadership: Leadership::default(),
         };
+        // Only the snapshot is known to be committed after a restart.
         if let Some(snapshot) = &raft.storage.snapshot {
             out.restore(snapshot.last_included_index, snapshot.state.clone());
         }

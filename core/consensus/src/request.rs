@@ -17,8 +17,7 @@ pub struct RequestId(pub u64);
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
-    /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the
-    /// clocks do.
+    /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the clocks do. Protocols other than Raft do so by committing a no-op.
     #[default]
     ReadIndex,
     /// The leader answers at once while it holds a lease: no messages, but linearizable only while
@@ -51,7 +50,7 @@ pub enum Request<C, S> {
     /// Append several commands with a single response, which is faster than [`Self::ProposeAll`].
     /// [`Response::Proposed`] reports the index of the first, and the others follow it.
     ProposeBatch(RequestId, Batch<C>),
-    /// A read that sees every write completed before the request.
+    /// A read in the configured mode. Unless that is [`Reads::Local`], the read sees every write completed before the request.
     Read(RequestId),
     /// A read in the given mode, which overrides the configured one. A leader that holds no lease
     /// asks a quorum even for a lease read.
@@ -101,7 +100,7 @@ pub enum Change {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Response {
-    /// The proposal or membership change is in the leader's log, but not committed yet.
+    /// The leader has assigned a log index to the proposal or membership change, which is not committed yet.
     Proposed {
         /// The request.
         id: RequestId,

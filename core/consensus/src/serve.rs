@@ -1,6 +1,6 @@
 //! Request handling shared by all protocols with a fixed membership.
 //!
-//! A linearizable read appends a no-op to the log and is answered when that entry is committed.
+//! A linearizable read without a lease appends a no-op to the log and is answered when that entry is committed.
 
 use super::{
     Batch, Entries, Entry, Index, Outbox, Payload, Protocol, Reads, Refusal, Request, RequestId,
@@ -9,7 +9,7 @@ use super::{
 use std::collections::VecDeque;
 
 /// The maximum number of reads that may wait at one replica.
-pub(super) const READS_MAX: usize = 4_096;
+/*>>PENDING_READS_MAX*/ pub(super) const READS_MAX: usize = 4_096;
 
 /// The actions that wait for a leader's commit index to advance.
 #[derive(Clone, Debug, Default, Hash)]
@@ -23,7 +23,7 @@ pub(crate) struct CommitWaiters {
 impl CommitWaiters {
     /// Schedules [`super::Effect::Lead`] for `term`, to be emitted when everything up to `last` is
     /// applied.
-    pub fn lead_after(&mut self, term: Term, last: Index) {
+    /*>>announce_leadership_after*/ pub fn lead_after(&mut self, term: Term, last: Index) {
         self.inherited = Some((term, last));
     }
 
@@ -43,7 +43,7 @@ impl CommitWaiters {
     }
 
     /// Cancels all waiting actions and refuses the waiting reads, because the leadership has ended.
-    pub fn abandon<P: Protocol>(&mut self, out: &mut Outbox<P>) {
+    /*>>cancel_all*/ pub fn abandon<P: Protocol>(&mut self, out: &mut Outbox<P>) {
         self.inherited = None;
         for (id, _) in self.reads.drain(..) {
             out.respond(Response::Refused { id, reason: Refusal::LeadershipLost });
@@ -62,7 +62,7 @@ pub(super) trait Serve: Protocol {
 
     fn compact(&mut self, index: Index, state: Self::Snapshot, out: &mut Outbox<Self>);
 
-    fn waiting(&mut self) -> &mut CommitWaiters;
+    /*>>commit_waiters*/ fn waiting(&mut self) -> &mut CommitWaiters;
 
     /// Returns the index that the leader's next entry will get.
     fn next_index(&self) -> Index {

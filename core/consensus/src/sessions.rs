@@ -13,10 +13,10 @@ use switchyard_base::order::AscendingMap;
 
 /// The maximum number of replies kept per session. A client with this many outstanding must delay
 /// its next command.
-pub const REPLIES: usize = 4_096;
+/*>>SESSION_REPLIES_MAX*/ pub const REPLIES: usize = 4_096;
 
 /// The default maximum number of open sessions.
-pub const SESSIONS: usize = 1_000;
+/*>>DEFAULT_SESSIONS_MAX*/ pub const SESSIONS: usize = 1_000;
 
 /// A client's session.
 #[derive(
@@ -99,7 +99,7 @@ impl<R> Sessions<R> {
     }
 
     /// Returns the total number of stored replies.
-    pub fn replies(&self) -> usize {
+    /*>>reply_count*/ pub fn replies(&self) -> usize {
         self.open.iter().map(|(_, session)| session.replies.len()).sum()
     }
 
@@ -173,7 +173,7 @@ mod tests {
         Stamp { session: SessionId(session), serial, unanswered }
     }
 
-    fn opened(capacity: usize, sessions: &[u32]) -> Sessions<&'static str> {
+    /*>>table_with_sessions*/ fn opened(capacity: usize, sessions: &[u32]) -> Sessions<&'static str> {
         let mut table = Sessions::new(capacity);
         for id in sessions {
             table.open(SessionId(*id));

@@ -13,9 +13,9 @@ use switchyard_base::ids::ReplicaId;
 /// A protocol-independent summary of a replica's state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Status {
-    /// The replica's role. `Leader` means that it would accept a proposal now.
+    /// The replica's role. `Leader` means that it would accept a proposal now, unless it is transferring leadership.
     pub role: Role,
-    /// The latest term, ballot, epoch or view that the replica has seen.
+    /// The replica's current term, ballot, epoch or view.
     pub term: Term,
     /// The current leader, if known.
     pub leader: Option<ReplicaId>,
@@ -29,7 +29,7 @@ pub struct Status {
 
 /// A summary of a replica's durable state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Stored {
+/*>>StorageSummary*/ pub struct Stored {
     /// The latest term.
     pub term: Term,
     /// The index that precedes the first stored entry.
@@ -38,10 +38,9 @@ pub struct Stored {
     pub last: Index,
 }
 
-/// The capabilities of a protocol with given parameters. Requests that need a missing one get
-/// [`super::Refusal::Unsupported`].
+/// The capabilities and requirements of a protocol with given parameters. A membership change or leadership transfer that the protocol lacks gets [`super::Refusal::Unsupported`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Abilities {
+/*>>Capabilities*/ pub struct Abilities {
     /// Whether the membership can change at run time.
     pub membership: bool,
     /// Whether a leader can transfer leadership to another replica.
@@ -77,7 +76,8 @@ pub trait Settings: Copy + Debug + PartialEq + 'static {
     /// Returns the round-trip time at or above which a replica can time out although nothing has
     /// failed.
     fn round_trip_max(&self) -> Duration {
-        self.patience()[0]
+        let [min_timeout, _] = self.patience();
+min_timeout
     }
 
     /// Returns whether a leader needs acknowledgements from all its peers to commit, rather than
@@ -89,20 +89,20 @@ pub trait Settings: Copy + Debug + PartialEq + 'static {
 
 /// The protocol-independent purpose of a message between replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Purpose {
-    /// A request to support the sender as leader, or to check whether it could lead.
+/*>>MessagePurpose*/ pub enum Purpose {
+    /// A request to support the sender as leader, to check whether it could lead, to start a change of leader, or to help the sender recover.
     Ask,
     /// A reply to [`Self::Ask`].
     Vote,
     /// Entries from the leader for the receiver to store.
     Replicate,
-    /// A reply that reports whether entries were stored.
+    /// A reply that reports whether entries were stored, or that answers a heartbeat.
     Acknowledge,
-    /// A heartbeat: the sender leads and has nothing new, or is simply alive.
+    /// A heartbeat or commit notice: the sender leads and has no new entries, or is simply alive.
     Beat,
-    /// A full or partial state transfer from the leader to a replica that is too far behind.
+    /// A full or partial state transfer, usually from the leader to a replica that is too far behind.
     State,
-    /// A reply that reports how much of the state has arrived.
+    /// A reply that reports how much of the state has arrived. Requests for missing state and replies to a recovering replica have this purpose too.
     StateReply,
     /// A request for the log index that a read must observe.
     Read,
@@ -111,7 +111,7 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// Returns whether only a leader sends messages with this purpose.
+    /// Returns whether messages with this purpose usually come from a leader. There are exceptions, such as the pings that every primary-backup server sends.
     pub fn is_from_leader(self) -> bool {
         matches!(self, Self::Replicate | Self::Beat | Self::State)
     }
@@ -126,14 +126,13 @@ pub trait PeerMessage: Value {
     /// Returns this message's index in [`PeerMessage::KINDS`].
     fn kind(&self) -> u8;
 
-    /// Returns whether this reply grants or refuses a request, or `None` if the message is no such
-    /// reply.
+    /// Returns `Some(true)` if this reply grants a request, `Some(false)` if it refuses one, and `None` for other messages.
     fn grants(&self) -> Option<bool>;
 }
 
 /// The protocol-independent purpose of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Alarm {
+/*>>TimerPurpose*/ pub enum Alarm {
     /// An election timeout, after which a replica that has heard no leader campaigns.
     Election,
     /// The interval at which a replica sends heartbeats.
@@ -153,7 +152,7 @@ pub trait Named: Copy + Ord + Hash + Debug + 'static {
 
 /// The protocol-independent meaning of a replica's decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Milestone {
+/*>>DecisionKind*/ pub enum Milestone {
     /// The replica takes this role in this term.
     Became(Role, Term),
     /// The replica was due to campaign but is not allowed to.

@@ -9,11 +9,11 @@ use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Family, Measure, Param, ParamKind, Policy, Protocols, Value};
 
 /// The maximum number of control nodes that a scenario starts with.
-pub const CONTROL_NODES: i64 = 9;
+/*>>CONTROL_NODES_MAX*/ pub const CONTROL_NODES: i64 = 9;
 
 /// The configuration of a control plane.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Plan {
+/*>>ControlPlaneConfig*/ pub enum Plan {
     /// One control node that neither fails nor waits: whatever it decides is recorded at once.
     None,
     /// Replicas of a protocol.
@@ -42,11 +42,12 @@ impl Family for Consensus {
 }
 
 /// The key of the parameter that enables a deliberate protocol bug.
-pub const MISTAKE: &str = "mistake";
+/*>>MISTAKE_PARAM_KEY*/ pub const MISTAKE: &str = "mistake";
 
 /// Returns the human-readable description of the protocol named `key`.
 #[inline(never)]
 pub fn profile(key: &str) -> Option<&'static Profile> {
+    // The first entry is the unreplicated control plane, which has no profile.
     PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
 }
 
@@ -55,12 +56,13 @@ pub fn profile(key: &str) -> Option<&'static Profile> {
 pub fn term_noun(control: &ControlPolicy) -> &'static str {
     match control.numbering() {
         Numbering::Ballots => "ballot",
+        // The first cell of the comparison table is the protocol's word for a term.
         _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
     }
 }
 
 /// Returns the names of the protocol's message kinds. Empty for an unreplicated control plane.
-pub fn messages(control: &ControlPolicy) -> impl Iterator<Item = &'static str> {
+/*>>message_names*/ pub fn messages(control: &ControlPolicy) -> impl Iterator<Item = &'static str> {
     let kinds = control.index().checked_sub(1).map_or(&[][..], |index| MESSAGES[index]);
     kinds.iter().map(|(name, _)| *name)
 }
@@ -156,12 +158,12 @@ pub(super) const fn count_param(
 }
 
 /// Defines the parameter for the number of control nodes.
-pub(super) const fn nodes(help: &'static str, default: i64) -> Param {
+/*>>nodes_param*/ pub(super) const fn nodes(help: &'static str, default: i64) -> Param {
     Param { key: "nodes", help, kind: ParamKind::Integer { min: 1, max: CONTROL_NODES, default } }
 }
 
 /// The parameter for a disk's write latency.
-pub(super) const SYNC: Param = Param {
+/*>>SYNC_PARAM*/ pub(super) const SYNC: Param = Param {
     key: "sync",
     help: "How long a disk takes to make a write durable; nothing is sent before.",
     kind: ParamKind::Duration {
@@ -172,7 +174,7 @@ pub(super) const SYNC: Param = Param {
 };
 
 /// The parameter for the maximum number of open client sessions.
-pub(super) const SESSIONS: Param = count_param(
+/*>>SESSIONS_PARAM*/ pub(super) const SESSIONS: Param = count_param(
     "sessions",
     "How many client sessions stay open; one more closes the one idle longest.",
     1,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::ids::ReplicaId;
 
 /// The maximum number of trailing log entries whose terms a [`ReplicaView`] includes.
-pub const LOG_SHOWN: usize = 64;
+/*>>VIEW_LOG_TERMS_MAX*/ pub const LOG_SHOWN: usize = 64;
 
 /// A replica's role in its cluster.
 #[derive(

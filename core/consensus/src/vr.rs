@@ -79,11 +79,11 @@ pub struct Vr<C, S> {
     pub log: Executor<C, S>,
     acks: Acks,
     responses: Responses<C, S>,
-    waiting: CommitWaiters,
+    /*>>commit_waiters*/ waiting: CommitWaiters,
 }
 
 /// Converts a view number, counted from 0, to a `Term`, counted from 1.
-const fn term(view: u64) -> Term {
+/*>>view_to_term*/ const fn term(view: u64) -> Term {
     Term(view + 1)
 }
 
@@ -237,9 +237,10 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     }
 
     fn write(storage: &mut Storage<C, S>, (numbers, edit): Write<C, S>) {
-        storage.0 = numbers;
+        let (stored_numbers, journal) = storage;
+*stored_numbers = numbers;
         if let Some(edit) = edit {
-            storage.1.edit(edit);
+            journal.edit(edit);
         }
     }
 

@@ -98,7 +98,7 @@ pub struct Zab<C, S> {
     best_history: Option<(ReplicaId, Term, History<C, S>)>,
     /// The write of a new history that [`Mistake::AckBeforeDisk`] defers until the next write.
     deferred_write: Option<Write<C, S>>,
-    waiting: CommitWaiters,
+    /*>>commit_waiters*/ waiting: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for Zab<C, S> {
@@ -254,8 +254,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         })
     }
 
-    /// Releases all of a leader's messages early, so that they stay in order. Only `Commit` waits,
-    /// because it may safely arrive late.
+    /// Releases a leader's messages early once its epoch is durable, so that they stay in order. `Commit` waits, because it may safely arrive late. A follower's `Pong` is released too, and then acknowledges only durable entries.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Leading => true,

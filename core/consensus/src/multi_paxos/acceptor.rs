@@ -8,7 +8,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is
     /// higher. Returns `false` if the ballot is refused.
     #[inline]
-    pub(super) fn admit(
+    /*>>admit_ballot*/ pub(super) fn admit(
         &mut self,
         from: ReplicaId,
         ballot: Ballot,

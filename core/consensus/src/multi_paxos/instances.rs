@@ -191,12 +191,12 @@ impl<C: Value, S: Value> Storage<C, S> {
 
 impl<C, S> Storage<C, S> {
     #[inline]
-    pub(super) fn base(&self) -> Index {
+    /*>>base_index*/ pub(super) fn base(&self) -> Index {
         self.checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.index)
     }
 
     #[inline]
-    pub(super) fn last(&self) -> Index {
+    /*>>last_index*/ pub(super) fn last(&self) -> Index {
         self.runs.last().map_or_else(|| self.base(), |run| run.last)
     }
 
@@ -207,7 +207,7 @@ impl<C, S> Storage<C, S> {
 
     /// Returns the run that holds `index`.
     #[inline]
-    pub(super) fn run(&self, index: Index) -> Option<&Run<C>> {
+    /*>>run_at*/ pub(super) fn run(&self, index: Index) -> Option<&Run<C>> {
         self.runs.get(self.run_index(index)).filter(|run| run.first <= index)
     }
 

@@ -23,8 +23,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         run.chosen.then_some(run.last)
     }
 
-    /// Treats a missing instance as a no-op instead of asking for its value. Returns `false` at the
-    /// end of the log, which is not a hole.
+    /// Implements the deliberate bug `holes_ignored`: treats a missing instance as a no-op instead of asking for its value. Returns `false` at the end of the log, which is not a hole.
     #[cold]
     fn skip_hole(&mut self, index: Index) -> bool {
         let is_hole = index < self.state.last();
@@ -86,7 +85,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.execute(out);
     }
 
-    pub(super) fn install(&mut self, checkpoint: Option<Checkpoint<S>>, out: &mut Outbox<Self>) {
+    /*>>install_checkpoint*/ pub(super) fn install(&mut self, checkpoint: Option<Checkpoint<S>>, out: &mut Outbox<Self>) {
         if let Some(checkpoint) = checkpoint.filter(|checkpoint| checkpoint.index > self.commit) {
             out.note(Why::Restored { instance: checkpoint.index });
             out.restore(checkpoint.index, checkpoint.state.clone());
@@ -99,7 +98,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Applies instances up to the first that is not known to be chosen. Returns whether any were
     /// applied.
     #[inline]
-    pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
+    /*>>apply_chosen*/ pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
         let first = self.commit.next();
         while let Some(run) = self.state.run(self.commit.next()).filter(|run| run.chosen) {
             self.commit = run.last;

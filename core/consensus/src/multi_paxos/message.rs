@@ -16,7 +16,7 @@ pub struct Report<C, S> {
     pub accepted: Vec<Accepted<C>>,
 }
 
-/// A message.
+/// A message between Multi-Paxos replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -50,7 +50,7 @@ kinds! {
     Message::Nack { .. } => Nack, Vote, Some(false);
 }
 
-/// A timer.
+/// A timer of a Multi-Paxos replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The timeout for hearing from a leader.

@@ -71,7 +71,7 @@ impl<V: Clone> Decree<V> {
         }
     }
 
-    pub fn answers(&self) -> ReplicaSet {
+    /*>>agreeing_acceptors*/ pub fn answers(&self) -> ReplicaSet {
         self.attempt.as_ref().map_or(ReplicaSet::EMPTY, |attempt| attempt.answers)
     }
 
@@ -230,8 +230,8 @@ impl<V: Clone> Decree<V> {
             return;
         };
         attempt.answers = attempt.answers.with(from);
-        let is_higher = accepted.as_ref().map(|proposal| proposal.0)
-            > attempt.highest.as_ref().map(|proposal| proposal.0);
+        let is_higher = accepted.as_ref().map(|(accepted_ballot, _)| *accepted_ballot)
+            > attempt.highest.as_ref().map(|(accepted_ballot, _)| *accepted_ballot);
         if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
             attempt.highest = accepted;
         }

@@ -59,7 +59,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
 
     /// Calls `handler` on the decree at `index`, creating the decree if necessary, and performs the
     /// resulting steps.
-    pub(super) fn in_decree(
+    /*>>step_decree*/ pub(super) fn in_decree(
         &mut self,
         index: Index,
         out: &mut Outbox<Self>,

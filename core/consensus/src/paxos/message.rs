@@ -22,7 +22,7 @@ pub enum Synod<V> {
     Nack { ballot: Ballot, promised: Ballot },
 }
 
-/// A message.
+/// A message between Paxos replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -49,7 +49,7 @@ kinds! {
     Message::Values(_) => Values, State, None;
 }
 
-/// A timer.
+/// A timer of a Paxos replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The timeout for hearing from the lock holder, or for an attempt to acquire the lock.

@@ -62,7 +62,8 @@ impl Settings for Params {
     /// Returns half the minimum timeout, because a candidate must complete both phases within one
     /// timeout.
     fn round_trip_max(&self) -> Duration {
-        Duration(self.common.timeout[0].0 / 2)
+        let [min_timeout, _] = self.common.timeout;
+Duration(min_timeout.0 / 2)
     }
 
     fn abilities(&self) -> Abilities {

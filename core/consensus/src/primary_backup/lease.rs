@@ -21,11 +21,11 @@ pub struct Lease {
 }
 
 impl Lease {
-    pub fn after(ping: u64) -> Self {
+    /*>>expired_at_ping*/ pub fn after(ping: u64) -> Self {
         Self { sent_ping: ping, granted_ping: ping, lapsed_ping: ping }
     }
 
-    pub fn is_running(&self) -> bool {
+    /*>>is_valid*/ pub fn is_running(&self) -> bool {
         self.granted_ping > self.lapsed_ping
     }
 }
@@ -95,7 +95,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
     }
 
-    pub(super) fn on_lapsed(&mut self, ping: u64, out: &mut Outbox<Self>) {
+    /*>>on_lease_lapsed*/ pub(super) fn on_lapsed(&mut self, ping: u64, out: &mut Outbox<Self>) {
         self.lease.lapsed_ping = self.lease.lapsed_ping.max(ping);
         if self.serving && !self.lease.is_running() {
             out.note(Why::LeaseOver { view: self.durable.view.number });

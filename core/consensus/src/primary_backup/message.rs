@@ -23,7 +23,7 @@ impl View {
     }
 }
 
-/// A message.
+/// A message between primary-backup servers, or between a server and the view service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -55,7 +55,7 @@ kinds! {
     Message::Stale { .. } => Stale, Acknowledge, Some(false);
 }
 
-/// A timer.
+/// A timer of a primary-backup server or of the view service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The interval at which a server pings the view service.

@@ -8,10 +8,10 @@ use switchyard_base::ids::ReplicaId;
 /// The volatile state of the view service.
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]
-pub struct Service {
+/*>>ViewService*/ pub struct Service {
     /// Whether a granted lease may still be valid.
     pub leased: bool,
-    /// The servers that pinged within the length of a lease.
+    /// The servers that pinged within the length of a lease, except members of the view that have lost their state.
     pub alive: ReplicaSet,
     /// The backups that have not yet reported any state. Their pings may be older than the
     /// primary's acknowledgement.

@@ -90,7 +90,7 @@ impl Default for Params {
 impl Params {
     /// Returns how long the primary may serve after sending a ping. On the slowest clock, this time
     /// ends before `lease` does on the fastest.
-    pub fn hold(&self) -> Duration {
+    /*>>serving_duration*/ pub fn hold(&self) -> Duration {
         let drift =
             if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
         Duration(

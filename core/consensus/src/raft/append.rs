@@ -75,8 +75,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         Some(end)
     }
 
-    /// Returns the last local entry that the leader's log may share, judging by the leader's term
-    /// at `previous`.
+    /// Returns the last local entry that the leader's log may share, judging by the leader's term at `previous`. Returns `None` if fast backtracking is disabled or that entry's term is no longer known.
     fn conflict_hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
         let term = self.storage.log.term_at(index).filter(|_| self.params.fast_backtracking)?;

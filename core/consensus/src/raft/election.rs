@@ -13,10 +13,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// 4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
         let was_voter = || {
-            let previous = self
-                .storage
+            let (_, previous_membership) = self.storage
                 .membership_at(self.membership_index.previous(), self.initial_membership);
-            self.membership_index > self.commit_index && previous.1.votes(self.id)
+            self.membership_index > self.commit_index && previous_membership.votes(self.id)
         };
         self.membership.votes(self.id) || was_voter()
     }
@@ -87,7 +86,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Returns whether a log that ends at `last` is too old to get this replica's vote.
-    fn is_behind(&self, last: LastEntry) -> bool {
+    /*>>is_candidate_log_behind*/ fn is_behind(&self, last: LastEntry) -> bool {
         self.params.rules.log_up_to_date && last < self.last_entry()
     }
 

@@ -142,7 +142,7 @@ pub enum Message<C, S> {
     },
     /// The reply to `ReadIndex`.
     ReadIndexReply {
-        /// The leader's term.
+        /// The sender's term.
         term: Term,
         /// The request.
         id: RequestId,

@@ -93,7 +93,7 @@ impl Default for Params {
 
 impl Params {
     /// Returns the parameters of basic Raft as in figure 2 of the paper, without extensions.
-    pub fn paper() -> Self {
+    /*>>without_extensions*/ pub fn paper() -> Self {
         Self {
             pre_vote: false,
             check_quorum: false,

@@ -7,7 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// The role of a preset replica, with the state specific to that role.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SettingRole {
+/*>>PresetRole*/ pub enum SettingRole {
     /// A follower that has just heard from `leader`, if there is one.
     Follower {
         /// The current leader, if known.
@@ -28,7 +28,7 @@ pub enum SettingRole {
 
 /// The volatile state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Setting {
+/*>>PresetState*/ pub struct Setting {
     /// The replica's role.
     pub role: SettingRole,
     /// The index up to which the replica has committed and applied entries.
@@ -36,9 +36,8 @@ pub struct Setting {
 }
 
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Its
-    /// timers are set through `out`.
-    pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
+    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Only a follower's timers are set through `out`, whatever the role.
+    /*>>from_preset*/ pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;
         let commit_index =

@@ -40,7 +40,7 @@ pub(super) struct ReadQueue {
     /// The reads that wait for their heartbeat round, ordered by round.
     pending: VecDeque<PendingRead>,
     /// The reads that wait until an entry of the current term is committed.
-    early: Vec<ReadOrigin>,
+    /*>>deferred*/ early: Vec<ReadOrigin>,
 }
 
 impl ReadQueue {
@@ -151,7 +151,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Starts the next heartbeat round.
-    pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
+    /*>>begin_heartbeat_round*/ pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
         self.leadership.heartbeat_round += 1;
         if self.params.reads == Reads::Lease {
             out.set_timer(
@@ -163,7 +163,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Processes the reads that arrived before any entry of the current term was committed.
-    pub(super) fn begin_early_reads(&mut self, out: &mut RaftOutbox<C, S>) {
+    /*>>resume_deferred_reads*/ pub(super) fn begin_early_reads(&mut self, out: &mut RaftOutbox<C, S>) {
         if !self.leadership.reads.early.is_empty() && self.committed_in_term() {
             for origin in std::mem::take(&mut self.leadership.reads.early) {
                 self.read_as_leader(origin, out);

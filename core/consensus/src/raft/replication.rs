@@ -404,7 +404,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn on_rejected(
         &mut self,
         peer_index: usize,
-        prev: Index,
+        prev_log_index: Index,
         hint: Option<(Index, Term)>,
         round: u64,
         out: &mut RaftOutbox<C, S>,
@@ -414,14 +414,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         let peer = &mut self.leadership.peers[peer_index];
         // The peer refuses an append that was sent after it had acknowledged the previous entry, so
         // its disk has lost that entry.
-        if prev <= peer.match_index && round > peer.matched_round {
+        if prev_log_index <= peer.match_index && round > peer.matched_round {
             peer.match_index = Index::ZERO;
         }
         let is_obsolete = match peer.progress {
             Progress::Snapshot { .. } => true,
             // The acknowledgement may have overtaken this refusal.
-            _ if prev <= peer.match_index => !needs_snapshot,
-            Progress::Probe { .. } => prev != peer.next_index.previous(),
+            _ if prev_log_index <= peer.match_index => !needs_snapshot,
+            Progress::Probe { .. } => prev_log_index != peer.next_index.previous(),
             Progress::Replicate => false,
         };
         if is_obsolete || round < peer.backtrack_round {
@@ -430,12 +430,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let possible_match = match (hint, peer.progress) {
             (Some((index, term)), _) => {
-                self.storage.log.conflict_by_term(index, term).min(prev.previous())
+                self.storage.log.conflict_by_term(index, term).min(prev_log_index.previous())
             }
             // The peer's `match_index` is known, so a message was merely lost or reordered, and no
             // search is needed.
             (None, Progress::Replicate) if peer.match_index > Index::ZERO => peer.match_index,
-            (None, _) => prev.previous(),
+            (None, _) => prev_log_index.previous(),
         };
         self.begin_round(out);
         let since_round = self.leadership.heartbeat_round;

@@ -18,8 +18,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
     }
 
-    /// Asks the host for a snapshot if one is due. Waits while a peer is being sent the previous
-    /// snapshot, because the transfer would restart.
+    /// Asks the host for a snapshot if one is due. Waits while a responsive peer is being sent the previous snapshot, because the transfer would restart.
     pub(super) fn ask_for_snapshot(&self, out: &mut RaftOutbox<C, S>) {
         let interval = self.params.snapshot_entries;
         if interval == 0 || self.last_applied.since(self.snapshot_index()) < interval {

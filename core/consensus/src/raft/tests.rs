@@ -229,7 +229,7 @@ fn fast_backtracking_skips_a_term_at_a_time() {
 
 /// Replicates three proposals. Returns the leader, the follower, a transcript of all messages and
 /// responses, and the number of other effects.
-fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
+/*>>replicate_three_proposals*/ fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
     let leader_role =
         SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
     let mut servers = [

@@ -13,7 +13,7 @@ pub struct State<C, S> {
     pub commit: Index,
 }
 
-/// A message.
+/// A message between replicas of Viewstamped Replication.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[allow(missing_docs)]
@@ -53,7 +53,7 @@ kinds! {
     Message::RecoveryResponse { .. } => RecoveryResponse, StateReply, None;
 }
 
-/// A timer.
+/// A timer of a Viewstamped Replication replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The start of view 0, which needs no view change.

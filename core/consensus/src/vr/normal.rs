@@ -52,8 +52,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.log.append(entries);
     }
 
-    /// Handles any message from the primary of `view`. Returns whether this replica is already a
-    /// backup in that view.
+    /// Does the checks common to a `Prepare` and a `Commit` from the primary of `view`. Returns whether this replica is already a backup in that view.
     fn on_primary_message(
         &mut self,
         primary: ReplicaId,
@@ -188,7 +187,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         }
     }
 
-    /// Adopts the primary's log, and acknowledges its uncommitted operations.
+    /// Adopts the log of `state`. A backup then acknowledges its uncommitted operations to the primary.
     pub(super) fn adopt_state(&mut self, state: State<C, S>, out: &mut Outbox<Self>) {
         let edit = self.log.replace(state.log, out);
         self.persist_log(edit, out);

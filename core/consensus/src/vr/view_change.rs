@@ -32,7 +32,7 @@ impl<C, S> Default for Responses<C, S> {
 
 impl<C, S> Responses<C, S> {
     /// Keeps the log of `state` if it is the best so far: the later view wins, then the longer log.
-    pub fn offer(&mut self, view: u64, state: State<C, S>) {
+    /*>>keep_best_log*/ pub fn offer(&mut self, view: u64, state: State<C, S>) {
         match &mut self.best_log {
             None => self.best_log = Some((view, state)),
             Some((best_view, best)) => {
@@ -72,7 +72,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.ask_for_view(out);
     }
 
-    pub(super) fn ask_for_view(&mut self, out: &mut Outbox<Self>) {
+    /*>>request_view_change*/ pub(super) fn ask_for_view(&mut self, out: &mut Outbox<Self>) {
         out.send_all(self.group.others(), || Message::StartViewChange { view: self.numbers.view });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.send_log(out);

@@ -39,8 +39,8 @@ impl<C: Value, S: Value> Serve for Zab<C, S> {
 impl<C: Value, S: Value> Zab<C, S> {
     /// Returns the log index of a transaction of the current epoch, or 0 if the history lacks it.
     pub(super) fn index_of(&self, zxid: Zxid) -> Index {
-        let behind = self.last_zxid.plus(zxid.epoch, 0).counter.checked_sub(zxid.counter);
-        behind.map_or(Index::ZERO, |behind| Index(self.history.last().0.saturating_sub(behind)))
+        let distance_from_end = self.last_zxid.plus(zxid.epoch, 0).counter.checked_sub(zxid.counter);
+        distance_from_end.map_or(Index::ZERO, |distance_from_end| Index(self.history.last().0.saturating_sub(distance_from_end)))
     }
 
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
@@ -131,7 +131,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.send(leader, Message::Pong { epoch: self.current_epoch, last: self.history.last() });
     }
 
-    pub(super) fn await_followers(&mut self, out: &mut Outbox<Self>) {
+    /*>>schedule_quorum_check*/ pub(super) fn await_followers(&mut self, out: &mut Outbox<Self>) {
         self.followers.heard = ReplicaSet::EMPTY;
         let [shortest, _] = self.params.common.timeout;
         out.set_timer(Timer::Quorum, shortest, shortest);

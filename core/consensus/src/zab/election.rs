@@ -97,7 +97,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         }
         let current = (self.election.round, self.election.vote);
         if (round, vote) < current {
-            return out.send(from, Message::Vote { round: current.0, vote: current.1 });
+            let (current_round, current_vote) = current;
+return out.send(from, Message::Vote { round: current_round, vote: current_vote });
         }
         if (round, vote) > current {
             let interrupts = self.election.settling && vote <= self.election.vote;
@@ -127,7 +128,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         }
     }
 
-    pub(super) fn on_settled(&mut self, out: &mut Outbox<Self>) {
+    /*>>on_vote_final*/ pub(super) fn on_settled(&mut self, out: &mut Outbox<Self>) {
         match self.election.vote.id {
             // Followers whose votes settled sooner have joined already.
             id if id == self.group.id => self.discover(self.followers.joined, out),

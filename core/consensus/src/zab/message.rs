@@ -106,7 +106,7 @@ kinds! {
     Message::Pong { .. } => Pong, Acknowledge, None;
 }
 
-/// A timer.
+/// A timer of a Zab replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The timeout for hearing from a leader, or for a phase to make progress.

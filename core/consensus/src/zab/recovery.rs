@@ -121,7 +121,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 
 /// The leader's side.
 impl<C: Value, S: Value> Zab<C, S> {
-    pub(super) fn discover(&mut self, joined: ReplicaSet, out: &mut Outbox<Self>) {
+    /*>>start_discovery*/ pub(super) fn discover(&mut self, joined: ReplicaSet, out: &mut Outbox<Self>) {
         out.note(Why::Discovers { epoch: self.accepted_epoch });
         self.switch_leader(Some(self.group.id), out);
         self.followers.joined = joined;

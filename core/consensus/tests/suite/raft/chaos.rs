@@ -75,6 +75,7 @@ pub struct Chaos {
     pub cluster: Cluster,
     now: u64,
     last_event_number: u64,
+    /// The pending events, keyed by time and then by event number.
     queue: BTreeMap<(u64, u64), Event>,
     /// The event number of each pending timer.
     timers: BTreeMap<(ReplicaId, Timer), u64>,
@@ -270,7 +271,7 @@ impl Chaos {
     }
 
     /// Collects the messages, timer changes and notes that the replicas have produced.
-    fn collect(&mut self) {
+    /*>>collect_effects*/ fn collect(&mut self) {
         let mut sent = std::mem::take(&mut self.cluster.network);
         for envelope in sent.drain(..) {
             if self.draw_per_mille(self.loss_per_mille) {
@@ -359,7 +360,7 @@ impl Chaos {
         ids.into_iter().filter(|_| self.rng.below(2) == 0).collect()
     }
 
-    fn fault(&mut self) {
+    /*>>inject_fault*/ fn fault(&mut self) {
         if self.faults.is_empty() {
             return;
         }
@@ -424,7 +425,7 @@ impl Chaos {
         self.schedule(wait, Event::Heal);
     }
 
-    fn change(&mut self, replica: ReplicaId) {
+    /*>>change_membership*/ fn change(&mut self, replica: ReplicaId) {
         let Some(leader) = self.cluster.leader() else { return };
         let change = match self.rng.below(6) {
             0 => Change::AddLearner(replica),

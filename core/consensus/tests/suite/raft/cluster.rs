@@ -63,7 +63,7 @@ pub fn id(number: u8) -> ReplicaId {
     ReplicaId(number)
 }
 
-pub fn set(numbers: &[u8]) -> ReplicaSet {
+/*>>replica_set*/ pub fn set(numbers: &[u8]) -> ReplicaSet {
     numbers.iter().map(|number| id(*number)).collect()
 }
 
@@ -80,7 +80,7 @@ pub fn entries(terms: &[u64]) -> Entries<Command> {
 }
 
 /// Returns a storage whose log has one entry for each of `terms`.
-pub fn disk(current_term: u64, terms: &[u64]) -> Storage {
+/*>>storage_with_log*/ pub fn disk(current_term: u64, terms: &[u64]) -> Storage {
     let mut storage = Storage { current_term: Term(current_term), ..Storage::default() };
     storage.write(raft::Write::Append { previous: Index(0), entries: entries(terms) });
     storage
@@ -161,7 +161,7 @@ impl Cluster {
         self.nodes[id.index()].timers.get(&timer).copied()
     }
 
-    pub fn log(&self, id: ReplicaId) -> Vec<u64> {
+    /*>>log_terms*/ pub fn log(&self, id: ReplicaId) -> Vec<u64> {
         self.replica(id).storage().log.iter().map(|entry| entry.term.0).collect()
     }
 
@@ -173,7 +173,7 @@ impl Cluster {
         self.replica(id).storage().current_term.0
     }
 
-    pub fn commit(&self, id: ReplicaId) -> u64 {
+    /*>>commit_index*/ pub fn commit(&self, id: ReplicaId) -> u64 {
         self.view(id).commit_index.0
     }
 
@@ -284,7 +284,7 @@ impl Cluster {
     }
 
     /// Fires `timer` on the replica `id`.
-    pub fn fire(&mut self, id: ReplicaId, timer: Timer) {
+    /*>>fire_timer*/ pub fn fire(&mut self, id: ReplicaId, timer: Timer) {
         self.nodes[id.index()].timers.remove(&timer);
         self.handle(id, |replica, out| replica.on_timer(timer, out));
     }
@@ -378,7 +378,7 @@ impl Cluster {
         self.answer_to(request)
     }
 
-    pub fn change(&mut self, to: ReplicaId, change: Change) -> Option<Response> {
+    /*>>change_membership*/ pub fn change(&mut self, to: ReplicaId, change: Change) -> Option<Response> {
         let request = self.next_request();
         self.request(to, Request::Change(request, change));
         self.answer_to(request)
@@ -397,7 +397,7 @@ impl Cluster {
         request
     }
 
-    pub fn answer(&mut self, request: RequestId) -> Option<Response> {
+    /*>>response_to*/ pub fn answer(&mut self, request: RequestId) -> Option<Response> {
         self.answer_to(request)
     }
 
@@ -411,7 +411,7 @@ impl Cluster {
 
     /// Delivers, in the order of sending, every message that `passes`, and those sent in answer;
     /// the others are lost.
-    pub fn settle_if(&mut self, passes: impl Fn(&Envelope) -> bool) {
+    /*>>deliver_only*/ pub fn settle_if(&mut self, passes: impl Fn(&Envelope) -> bool) {
         while !self.network.is_empty() {
             let envelope = self.network.remove(0);
             if passes(&envelope) {
@@ -421,12 +421,12 @@ impl Cluster {
         assert_eq!(self.checker.violation, None);
     }
 
-    pub fn settle(&mut self) {
+    /*>>deliver_all*/ pub fn settle(&mut self) {
         self.settle_if(|_| true);
     }
 
-    /// Delivers only among these replicas.
-    pub fn settle_among(&mut self, among: &[u8]) {
+    /// Delivers all messages between the replicas in `among`, including replies, and drops the others.
+    /*>>deliver_among*/ pub fn settle_among(&mut self, among: &[u8]) {
         let among = set(among);
         self.settle_if(|envelope| among.contains(envelope.from) && among.contains(envelope.to));
     }
@@ -450,7 +450,7 @@ impl Cluster {
     }
 
     /// Removes and returns the first message in flight to `to`.
-    pub fn take(&mut self, to: ReplicaId) -> Option<Envelope> {
+    /*>>take_message_to*/ pub fn take(&mut self, to: ReplicaId) -> Option<Envelope> {
         let position = self.network.iter().position(|envelope| envelope.to == to)?;
         Some(self.network.remove(position))
     }

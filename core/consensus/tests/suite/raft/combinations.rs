@@ -27,7 +27,7 @@ pub fn cluster_with_leader(params: Params) -> Cluster {
 }
 
 /// Commits `count` commands without replica 2.
-pub fn commit_without_last(cluster: &mut Cluster, count: u32) {
+/*>>commit_without_replica_2*/ pub fn commit_without_last(cluster: &mut Cluster, count: u32) {
     let first = cluster.commit(id(0)) as u32;
     for command in first..first + count {
         cluster.propose(id(0), command);
@@ -110,7 +110,7 @@ fn only_a_refusal_of_a_later_round_shows_lost_entries() {
 }
 
 /// Returns a cluster whose leader has begun to send the snapshot up to index 10 to replica 2.
-fn sending_snapshot() -> Cluster {
+/*>>cluster_sending_snapshot*/ fn sending_snapshot() -> Cluster {
     let mut cluster = cluster_with_leader(Params { snapshot_entries: 10, ..Params::paper() });
     commit_without_last(&mut cluster, 9);
     cluster.fire(id(0), Timer::Heartbeat);

@@ -8,12 +8,12 @@ use switchyard_consensus::{Admission, Entry, Index, Payload, Sessions};
 pub type Command = u32;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Machine {
+/*>>StateMachine*/ pub struct Machine {
     pub applied: Index,
     /// The hash of all applied entries, in order.
     pub digest: u64,
     sessions: Sessions<Command>,
-    pub done: BTreeSet<Command>,
+    /*>>executed_commands*/ pub done: BTreeSet<Command>,
 }
 
 impl Default for Machine {

@@ -56,7 +56,7 @@ impl Coverage {
         *self.counts.entry(event).or_default() += 1;
     }
 
-    pub fn note(&mut self, replica: ReplicaId, reason: &Why) {
+    /*>>record_decision*/ pub fn note(&mut self, replica: ReplicaId, reason: &Why) {
         let event = match *reason {
             Why::BecameCandidate { term, .. } => {
                 self.candidates.entry(term).or_default().insert(replica);
@@ -166,15 +166,15 @@ fn one_seed() {
 }
 
 /// Asserts that one of `seeds` violates safety under `rules`, in which a rule is disabled.
-fn assert_needed(rules: Rules, seeds: std::ops::Range<u64>) {
+/*>>assert_safety_violated*/ fn assert_needed(rules: Rules, seeds: std::ops::Range<u64>) {
     let first = seeds.start;
-    let last = seeds.end;
+    let end = seeds.end;
     match run(seeds, rules) {
         Err((seed, violation)) => {
             assert!(!violation.starts_with("liveness"), "seed {seed}: {violation}");
-            println!("seed {seed} of {first}..{last}: {violation}");
+            println!("seed {seed} of {first}..{end}: {violation}");
         }
-        Ok(_) => panic!("{rules:?} violates nothing in the seeds {first}..{last}"),
+        Ok(_) => panic!("{rules:?} violates nothing in the seeds {first}..{end}"),
     }
 }
 

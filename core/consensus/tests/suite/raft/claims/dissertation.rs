@@ -120,7 +120,7 @@ fn transfer_the_target_is_brought_up_to_date_and_leads() {
 /// 3.10: meanwhile the leader takes no proposals; "if [...] not complete after about an election
 /// timeout, the prior leader aborts the transfer and resumes accepting client requests".
 #[test]
-fn transfer_proposals_wait_until_it_ends_or_times_out() {
+fn transfer_proposals_are_refused_until_it_times_out() {
     let mut cluster = Cluster::new(3, Params::default());
     cluster.elect(id(0));
     cluster.transfer(id(0), id(2));
@@ -148,7 +148,7 @@ fn transfer_to_a_learner_is_refused() {
     }
 }
 
-fn leases() -> Params {
+/*>>lease_params*/ fn leases() -> Params {
     Params { reads: Reads::Lease, leader_stickiness: true, ..Params::paper() }
 }
 

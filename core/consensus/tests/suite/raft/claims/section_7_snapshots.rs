@@ -81,6 +81,7 @@ fn chunks_may_be_lost_doubled_and_late() {
         cluster.fire(id(0), Timer::Heartbeat);
         while !cluster.network.is_empty() {
             let envelope = cluster.network.remove(0);
+            // Fate 0 loses the message, and fate 3 also replays an earlier one.
             let fate = (late.len() + round) % 4;
             late.push(envelope.clone());
             if fate != 0 {
@@ -135,18 +136,18 @@ fn an_old_snapshot_is_ignored() {
     let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.restart(id(2));
     cluster.fire(id(0), Timer::Heartbeat);
-    let mut pieces = Vec::new();
+    let mut chunks = Vec::new();
     while !cluster.network.is_empty() {
         let envelope = cluster.network.remove(0);
         if matches!(envelope.message, Message::InstallSnapshot { .. }) {
-            pieces.push(envelope.clone());
+            chunks.push(envelope.clone());
         }
         cluster.deliver(envelope);
     }
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
     let before = cluster.view(id(2));
-    pieces.into_iter().for_each(|piece| cluster.deliver(piece));
+    chunks.into_iter().for_each(|chunk| cluster.deliver(chunk));
     assert_eq!(cluster.view(id(2)), before);
     assert!(cluster.notes.iter().any(|(_, reason)| matches!(reason, Why::SnapshotIgnored { .. })));
 }
