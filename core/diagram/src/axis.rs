@@ -19,7 +19,7 @@ pub(crate) struct Axis {
 }
 
 impl Axis {
-    pub fn to_scale(window: (i64, i64), edges: (f64, f64)) -> Self {
+    /*>>linear*/ pub fn to_scale(window: (i64, i64), edges: (f64, f64)) -> Self {
         Self::evenly_spaced(&[], window, edges)
     }
 
@@ -27,12 +27,11 @@ impl Axis {
     /// no interval covers are narrower.
     pub fn evenly_spaced(
         intervals: &[[i64; 2]],
-        window: (i64, i64),
-        (left, right): (f64, f64),
+        (start, end): (i64, i64), (left, right): (f64, f64),
     ) -> Self {
         let inside =
-            intervals.iter().flatten().copied().filter(|time| (window.0..=window.1).contains(time));
-        let mut knots: Vec<_> = inside.chain([window.0, window.1]).collect();
+            intervals.iter().flatten().copied().filter(|time| (start..=end).contains(time));
+        let mut knots: Vec<_> = inside.chain([start, end]).collect();
         knots.sort_unstable();
         knots.dedup();
         let mut offsets = vec![0.0];
@@ -49,7 +48,7 @@ impl Axis {
         }
     }
 
-    pub fn is_to_scale(&self) -> bool {
+    /*>>is_linear*/ pub fn is_to_scale(&self) -> bool {
         self.knots.len() <= 2
     }
 
@@ -69,6 +68,7 @@ impl Axis {
         let font = Font::plain(11.5);
         let first = self.knots[0];
         let last = self.knots[self.knots.len() - 1];
+        // Allow about 56 pixels for each label.
         let max_intervals = (((self.right - self.left) / 56.0) as usize).max(2);
         let ticks = if self.is_to_scale() {
             tick_times(first, last, max_intervals)
@@ -94,8 +94,7 @@ impl Axis {
     }
 }
 
-/// Returns the multiples of 1, 2 or 5 times a power of ten that divide `first..=last` into at most
-/// `max_intervals` intervals.
+/// Returns the multiples of a step that lie in `first..=last`. The step is the smallest of 1, 2 or 5 times a power of ten with which `max_intervals` steps cover the range.
 fn tick_times(first: i64, last: i64, max_intervals: usize) -> Vec<i64> {
     let first = i128::from(first);
     let last = i128::from(last);

@@ -62,6 +62,7 @@ impl Canvas {
 
     /// Draws `text` starting at `x` and vertically centred on `y`.
     pub fn text(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
+        // A line of text is 1.2 times as high as the font size.
         self.reserve(Area::new(x, y - font.size * 0.6, font.width(text), font.size * 1.2));
         self.svg.text(x, baseline(y, font), text_style(font, colour), text);
     }
@@ -183,6 +184,7 @@ fn text_style(font: Font, colour: Colour) -> TextStyle {
     TextStyle { bold: font.bold, ..TextStyle::new(font.size, colour) }
 }
 
+/// Returns the baseline that centres text on `middle`. Capitals are about 0.7 times as high as the font size.
 fn baseline(middle: f64, font: Font) -> f64 {
     middle + font.size * 0.35
 }

@@ -94,7 +94,7 @@ pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verd
     let consistency = criterion.consistency();
     let (name, sentence) = definition_of(criterion);
     let name = name.get(language);
-    let adjective = criterion.name_and_adjective().1;
+    let (_, adjective) = criterion.name_and_adjective();
     // Most models have an adjective in English; the others are satisfied or violated.
     let has_adjective =
         !matches!(consistency, Consistency::Session([_, ..])) && !adjective.ends_with("memory");

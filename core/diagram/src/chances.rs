@@ -13,7 +13,9 @@ use switchyard_text::{shortened, translate};
 const POINTS_MAX: usize = 200;
 /// The maximum number of causes listed for one point.
 const CAUSES_MAX: usize = 6;
+/// The y coordinate of a probability of 100%.
 const TOP: f64 = 28.0;
+/// The y coordinate of a probability of 0%.
 const BOTTOM: f64 = 178.0;
 
 /// Returns the index in `curve` from which all sampled continuations fail, at that point and every
@@ -33,7 +35,7 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
 
 /// Draws the failure probability over time, with the point of no return marked. Each point is a
 /// keyboard-focusable [`Stop`] that lists its causes.
-pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
+/*>>draw_failure_probability*/ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let (language, time_format) =
         (options.language, TimeFormat { scale, decimals: 0, language: options.language });
     let mut curve: Vec<_> = curve.iter().filter(|estimate| estimate.samples > 0).cloned().collect();
@@ -45,6 +47,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     };
     let mut canvas = frame::new_canvas(options);
     let full_range = (first.at, last.at);
+    // The left margin holds the percentage labels.
     let axis = Axis::to_scale(full_range, (44.0, canvas.width - 10.0));
     let point =
         |estimate: &Chance| (axis.x(estimate.at), BOTTOM - (BOTTOM - TOP) * hit_rate(estimate));

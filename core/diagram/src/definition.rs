@@ -10,7 +10,7 @@ use switchyard_history::transactions::Isolation;
 use switchyard_history::{Consistency, Criterion};
 
 /// Returns the name of a consistency model and the sentence that defines it.
-pub fn definition(consistency: Consistency) -> (Text, Text) {
+/*>>consistency_definition*/ pub fn definition(consistency: Consistency) -> (Text, Text) {
     match consistency {
         Consistency::Linearizable => (
             text!("Linearizability", "线性一致性"),
@@ -87,7 +87,7 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
 }
 
 /// Returns the name and the defining sentence of any model in [`Criterion::all`].
-pub fn definition_of(criterion: Criterion) -> (Text, Text) {
+/*>>criterion_definition*/ pub fn definition_of(criterion: Criterion) -> (Text, Text) {
     match criterion {
         Criterion::ReadUncommitted => (
             text!("Read uncommitted", "读未提交"),

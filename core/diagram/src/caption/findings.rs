@@ -84,9 +84,8 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Anomaly { anomaly, .. } => {
-            describe_real_time_cycle(finding, language)
-                .unwrap_or_else(|| describe_anomaly(anomaly, language))
-                .0
+let (name, _) = describe_real_time_cycle(finding, language).unwrap_or_else(|| describe_anomaly(anomaly, language));
+name
         }
     }
 }

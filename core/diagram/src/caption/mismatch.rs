@@ -139,6 +139,7 @@ pub(super) fn reasons(
     let language = labels.language;
     let key = &labels.operation(mismatch.operation).key;
     let Some(needed_value) = &mismatch.needs else {
+        // List at most four states, to keep the sentence short.
         let states: Vec<_> =
             mismatch.states.iter().take(4).map(|state| labels.state(key, state)).collect();
         let states = states.join(&translate!(language, ", or ", "，或 "));
@@ -247,8 +248,7 @@ fn counterargument(
     }
 }
 
-/// Returns whether `mismatch` lists every write of `needed_value`. For a value that is written
-/// often, it lists only the nearest writes.
+/// Returns whether `mismatch` is known to list every write of `needed_value`. For a value that is written often, it lists only the nearest writes. Outside the register model, only integers and texts are checked.
 fn names_every_source(labels: &Labels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
     let is_named =
