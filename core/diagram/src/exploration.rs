@@ -21,14 +21,14 @@ pub struct Exploration {
 
 /// The result of checking one property.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
+/*>>PropertyOutcome*/ pub struct Outcome {
     /// The property's name.
     pub name: Text,
     /// The kind of property: `always`, `sometimes` or `eventually`.
     pub expect: String,
     /// Whether the property holds; `None` if unvisited states could still decide it.
     pub holds: Option<bool>,
-    /// The length of the path in `text`.
+    /// The number of steps of the counterexample or example in `text`.
     pub steps: usize,
     /// A shortest counterexample, or for `sometimes` an example, as a scenario.
     pub text: Option<String>,

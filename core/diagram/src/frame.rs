@@ -15,7 +15,7 @@ const ITEMS_MAX: usize = 16;
 pub(crate) struct Picture {
     pub canvas: Canvas,
     pub height: f64,
-    pub stops: Vec<Stop>,
+    /*>>focus_stops*/ pub stops: Vec<Stop>,
     pub window: (i64, i64),
     pub full_range: (i64, i64),
     /// The sentences of the legend.
@@ -45,7 +45,7 @@ pub(crate) fn new_canvas(options: &Options) -> Canvas {
     Canvas::new(options.theme, width(options) - margins)
 }
 
-pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> Drawing {
+/*>>into_drawing*/ pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> Drawing {
     let legend = options.language.paragraph(picture.legend);
     let width = width(options);
     let title = escaped(&caption.headline);
@@ -109,7 +109,7 @@ fn width(options: &Options) -> f64 {
 
 /// Draws the caption's reasons and facts and the legend, and returns the y coordinate below them.
 /// Questions go beside their answers if there is enough width, and above them otherwise.
-fn footer(
+/*>>draw_footer*/ fn footer(
     canvas: &mut Canvas,
     mut y: f64,
     caption: &Caption,
@@ -119,7 +119,7 @@ fn footer(
     let question_font = Font::bold(13.5);
     let answer_font = Font::plain(13.5);
     let reasons = &caption.reasons[..caption.reasons.len().min(ITEMS_MAX)];
-    let column = reasons
+    let question_column_width = reasons
         .iter()
         .map(|(question, _)| question_font.width(question) + 16.0)
         .fold(0.0, f64::max);
@@ -130,7 +130,7 @@ fn footer(
     for (question, answer) in reasons {
         draw_rule(canvas, y);
         let below = paragraph(canvas, (0.0, y + 9.0), question_font, Colour::Text, question);
-        let start = if column < canvas.width * 0.4 { (column, y + 9.0) } else { (0.0, below) };
+        let start = if question_column_width < canvas.width * 0.4 { (question_column_width, y + 9.0) } else { (0.0, below) };
         y = paragraph(canvas, start, answer_font, Colour::Text, answer) + 9.0;
     }
     draw_rule(canvas, y);
@@ -141,7 +141,7 @@ fn footer(
 
 /// Draws wrapped text from the top-left corner `(x, y)` to the right edge, and returns the y
 /// coordinate below it.
-fn paragraph(
+/*>>draw_paragraph*/ fn paragraph(
     canvas: &mut Canvas,
     (x, mut y): (f64, f64),
     font: Font,

@@ -11,7 +11,7 @@ use switchyard_text::translate;
 /// A recording with the verdict of a consistency check. The check runs once, and the result can be
 /// drawn any number of times.
 #[derive(Clone, Debug)]
-pub struct Judged {
+/*>>JudgedRecording*/ pub struct Judged {
     /// The recorded events.
     pub recording: Recording,
     /// The result of the check; `None` if the recording has no history.
@@ -22,7 +22,7 @@ pub struct Judged {
     index: HistoryIndex,
     /// The verdict used for captions and pictures. For linearizability, its order omits reads that
     /// are answered after the violation.
-    explained: Option<Verdict>,
+    /*>>displayed_verdict*/ explained: Option<Verdict>,
 }
 
 impl Judged {
@@ -58,9 +58,7 @@ impl Judged {
         let question = recording.question.unwrap_or_else(|| Question::about(history));
         let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
         let consistency = criterion.consistency();
-        // Replicas have been compared only if the recording itself asks for eventual consistency.
-        // The question's `work`, otherwise a search budget, then encodes the result of the
-        // comparison.
+        // Replicas have been compared only if the recording itself asks for eventual consistency. The question's `work`, otherwise a search budget, is then 0 unless they were seen to converge.
         let work =
             match [question.consistency, consistency].map(|model| model == Consistency::EVENTUAL) {
                 [false, true] => Work(0),
@@ -172,7 +170,7 @@ impl Judged {
     /// about as full as a picture can be.
     pub fn pages(&self, options: &Options) -> Vec<(i64, i64)> {
         let Recording { marks, messages, spans, history, .. } = &self.recording;
-        let (starts, size): (Vec<_>, _) = match options.view {
+        let (starts, page_size): (Vec<_>, _) = match options.view {
             View::Operations => {
                 let key =
                     self.judged_history(options.language).and_then(|judged| judged.key(options));
@@ -191,7 +189,7 @@ impl Judged {
                 (starts.chain(spans.iter().map(|span| span.from)).collect(), messages::PAGE_SIZE)
             }
         };
-        window::pages(starts, size, self.draw(options).whole)
+        window::pages(starts, page_size, self.draw(options).whole)
     }
 
     fn judged_history(&self, language: Language) -> Option<JudgedHistory<'_>> {

@@ -10,7 +10,7 @@ const ACCESSES_MAX: usize = 6;
 
 /// A formatter for the clients, operations and states of one history, in one language.
 #[derive(Clone, Copy)]
-pub(crate) struct Labels<'h> {
+/*>>OperationLabels*/ pub(crate) struct Labels<'h> {
     pub history: &'h History,
     pub time_format: TimeFormat,
     pub language: Language,
@@ -19,7 +19,7 @@ pub(crate) struct Labels<'h> {
 }
 
 /// Returns whether `consistency` must be checked across all keys rather than one key at a time.
-pub(crate) fn spans_keys(consistency: Consistency) -> bool {
+/*>>is_checked_across_keys*/ pub(crate) fn spans_keys(consistency: Consistency) -> bool {
     !matches!(consistency, Consistency::Linearizable | Consistency::BoundedStaleness)
 }
 
@@ -48,7 +48,7 @@ impl<'h> Labels<'h> {
     }
 
     /// Returns the name of the client of operation `index`, for use in a sentence.
-    pub fn client(&self, index: usize) -> String {
+    /*>>client_name*/ pub fn client(&self, index: usize) -> String {
         let client = self.operation(index).client;
         match &self.history.clients[client] {
             Value::Int(number) => translate!(self.language, "client {number}", "客户端 {number}"),
@@ -57,7 +57,7 @@ impl<'h> Labels<'h> {
     }
 
     /// Returns the name of operation `index` with its client, such as `B's read 2`.
-    pub fn name(&self, index: usize) -> String {
+    /*>>label_with_client*/ pub fn name(&self, index: usize) -> String {
         let client = self.client(index);
         let label = self.label(index);
         match self.operation(index).action {
@@ -135,7 +135,7 @@ impl<'h> Labels<'h> {
     }
 
     /// Formats the state of the object at `key`, such as `x = 3`, or `held` for a lock.
-    pub fn state(&self, key: &Value, state: &Value) -> String {
+    /*>>state_label*/ pub fn state(&self, key: &Value, state: &Value) -> String {
         match (self.history.model, state, key) {
             (Model::Lock, Value::Flag(true), _) => translate!(self.language, "held", "已占用"),
             (Model::Lock, Value::Flag(false), _) => translate!(self.language, "free", "空闲"),
@@ -173,7 +173,7 @@ impl<'h> Labels<'h> {
         }
     }
 
-    fn accesses(&self, operation: &Operation, accesses: &[Access]) -> String {
+    /*>>transaction_label*/ fn accesses(&self, operation: &Operation, accesses: &[Access]) -> String {
         let shown = accesses.iter().take(ACCESSES_MAX).map(|access| {
             let key = key_name(access.key());
             match access {

@@ -291,7 +291,7 @@ impl Diagram<'_> {
                 "时间自上而下，不按比例。"
             ),
         };
-        let has_stubs = scene.messages.iter().any(|message| message.arrived.is_none());
+        let has_undelivered = scene.messages.iter().any(|message| message.arrived.is_none());
         let mut legend = vec![time];
         legend.extend(
             (!scene.messages.is_empty())
@@ -306,7 +306,7 @@ impl Diagram<'_> {
             "短线：另一端在图外。"
         );
         legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
-        legend.extend(has_stubs.then(|| {
+        legend.extend(has_undelivered.then(|| {
             translate!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")
         }));
         legend.extend(

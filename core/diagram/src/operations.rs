@@ -2,8 +2,7 @@
 //! which operations take effect, and a coloured band shows the object's value. A vertical violation
 //! line marks the time after which no valid order exists.
 //!
-//! In a crowded picture the bars lose their labels first, and then the points their numbers. The
-//! violation line, the operations that violate the model and the band are always drawn.
+//! In a crowded picture the bars lose their labels first, and then the points their numbers. Crowding never removes the violation line, the operations that violate the model or the band.
 
 mod index;
 mod scene;
@@ -49,7 +48,7 @@ pub(crate) fn page_size(width: f64) -> usize {
 
 impl<'h> JudgedHistory<'h> {
     /// Returns the key to show, or `None` if all keys are shown together.
-    pub fn key(&self, options: &Options) -> Option<&'h Value> {
+    /*>>shown_key*/ pub fn key(&self, options: &Options) -> Option<&'h Value> {
         let keys = &self.index.keys;
         let requested =
             options.key.as_ref().and_then(|name| keys.iter().find(|key| key_name(key) == *name));
@@ -58,7 +57,7 @@ impl<'h> JudgedHistory<'h> {
 
     /// Returns the times that should be visible: the calls of the operations that the caption
     /// mentions, followed by the response that violates the model.
-    pub fn focus(&self) -> Vec<i64> {
+    /*>>focus_times*/ pub fn focus(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
         let mentioned = || {
             self.index
@@ -78,7 +77,7 @@ impl<'h> JudgedHistory<'h> {
 
     /// Returns a mark for each operation that the caption mentions, at its response time on the
     /// lane named after its client.
-    pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
+    /*>>cited_marks*/ pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
         let labels = Labels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
             let client = labels.row_heading(labels.operation(operation).client);

@@ -22,13 +22,13 @@ use switchyard_history::{Error, Place};
 const BYTES_MAX: usize = 32_000_000;
 /// The maximum number of characters kept of a name or an event's text.
 const TEXT_MAX: usize = 300;
-const START: Place = Place { line: 1, column: 1 };
+/*>>START_OF_FILE*/ const START: Place = Place { line: 1, column: 1 };
 
 /// Options for reading a ShiViz log. The default reads the first execution, using the log's own
 /// regular expression or layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Selection {
+/*>>LogSelection*/ pub struct Selection {
     /// The index of the execution to read, counted from 0.
     pub execution: usize,
     /// A regular expression with the groups `host`, `clock` and `event`.
@@ -84,7 +84,7 @@ fn skipped_lines_note(lines: &[usize]) -> Option<Text> {
     ))
 }
 
-fn error(position: Place, message: impl Into<String>) -> Error {
+/*>>error_at*/ fn error(position: Place, message: impl Into<String>) -> Error {
     Error { place: position, message: message.into() }
 }
 

@@ -37,7 +37,7 @@ pub struct Recording {
 /// The unit of a recording's times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Scale {
+/*>>TimeScale*/ pub enum Scale {
     /// An unknown unit, for a file that specifies none.
     #[default]
     Plain,
@@ -110,7 +110,7 @@ pub struct Span {
 impl Span {
     /// The suffix of the English text of a trace's span that was still open. The `to` of such a
     /// span is the end of the trace.
-    pub(crate) const NO_END: &str = " (no end)";
+    /*>>UNFINISHED_SUFFIX*/ pub(crate) const NO_END: &str = " (no end)";
 }
 
 /// A violated property.
@@ -126,7 +126,7 @@ pub struct ViolatedProperty {
 
 /// An estimate of a run's failure probability, from random continuations sampled at one time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Chance {
+/*>>FailureEstimate*/ pub struct Chance {
     /// The time from which the continuations were sampled.
     pub at: i64,
     /// The number of continuations that failed.

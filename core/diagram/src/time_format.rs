@@ -20,7 +20,7 @@ impl TimeFormat {
     }
 
     /// Formats `time` for an axis, such as `83 ms` or a bare number.
-    pub fn tick(self, time: i64) -> String {
+    /*>>tick_label*/ pub fn tick(self, time: i64) -> String {
         let nanoseconds = match self.scale {
             Scale::Plain => return format_decimal(time.into(), self.decimals),
             Scale::Steps => return time.to_string(),
@@ -39,7 +39,7 @@ impl TimeFormat {
 
     /// Formats `time` for an axis whose ticks are not round numbers, rounded to about a hundredth
     /// of `window` or finer.
-    pub fn rounded_tick(self, time: i64, window: (i64, i64)) -> String {
+    /*>>rounded_tick_label*/ pub fn rounded_tick(self, time: i64, window: (i64, i64)) -> String {
         let unit = 10_i64.pow((window.1.abs_diff(window.0) / 100).max(1).ilog10());
         let is_integral = matches!(self.scale, Scale::Steps)
             || (self.scale == Scale::Plain && self.decimals == 0);

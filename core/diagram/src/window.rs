@@ -14,14 +14,14 @@ pub(crate) struct WindowBudget {
     /// The number of events shown of a longer recording.
     pub page_size: usize,
     /// The maximum number of events in an explicitly requested window.
-    pub max: usize,
+    /*>>requested_max*/ pub max: usize,
 }
 
 impl WindowBudget {
     /// Chooses the time range to show. `starts` holds the events' start times in ascending order,
     /// and `focus` the important times. Unless a range is `requested`, the last time in `focus` is
     /// always included, and the others as far as the budget reaches back from it.
-    pub fn window(
+    /*>>choose_window*/ pub fn window(
         self,
         starts: &[i64],
         full_range: (i64, i64),

@@ -15,16 +15,16 @@ pub(super) struct Arrow {
     from: (f64, f64),
     to: (f64, f64),
     colour: Colour,
-    end: End,
+    /*>>delivery*/ end: End,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum End {
+/*>>Delivery*/ enum End {
     Arrives,
     /// The message arrives on the lane that sent it.
-    Returns,
+    /*>>ToSelf*/ Returns,
     /// The message arrives after the visible time range.
-    Later,
+    /*>>AfterWindow*/ Later,
     Never,
 }
 
@@ -46,20 +46,20 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         let target = columns.x(scene.column(message.to));
         // An arrow with only one visible end is drawn as a short stub. The stubs of a broadcast
         // coincide, one to each side.
-        let stub = ((target - start).signum() * (columns.width * 0.3).min(30.0), STUB_DROP);
-        let height = |event| layout.event_y.get(&event).copied();
-        let (from, to, end) = match (height(Event::Send(index)), height(Event::Arrive(index))) {
+        let stub_dx = (target - start).signum() * (columns.width * 0.3).min(30.0);
+        let y_of = |event| layout.event_y.get(&event).copied();
+        let (from, to, end) = match (y_of(Event::Send(index)), y_of(Event::Arrive(index))) {
             (Some(sent), Some(arrived)) if message.from == message.to => {
                 ((start, sent), (target, arrived), End::Returns)
             }
             (Some(sent), Some(arrived)) => ((start, sent), (target, arrived), End::Arrives),
             (None, arrived) => {
                 let y = arrived.unwrap_or_default();
-                ((target - stub.0, y - 8.0), (target, y), End::Arrives)
+                ((target - stub_dx, y - 8.0), (target, y), End::Arrives)
             }
             (Some(sent), None) => {
                 let end = if message.arrived.is_some() { End::Later } else { End::Never };
-                ((start, sent), (start + stub.0, sent + stub.1), end)
+                ((start, sent), (start + stub_dx, sent + STUB_DROP), end)
             }
         };
         arrows.push(Arrow { from, to, colour, end });
@@ -101,7 +101,7 @@ impl Arrow {
 
     /// Draws `label` just above the arrow, as close to the sender as free space allows. Returns
     /// whether it was drawn.
-    pub fn label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
+    /*>>try_draw_label*/ pub fn label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
         let label = FONT.truncate(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
         let dx = self.to.0 - self.from.0;
         let dy = self.to.1 - self.from.1;
@@ -122,7 +122,7 @@ impl Arrow {
     }
 }
 
-pub(super) fn sentence(
+/*>>describe_message*/ pub(super) fn sentence(
     message: &Message,
     [from, to]: [String; 2],
     time_format: TimeFormat,

@@ -11,21 +11,21 @@ use crate::{Scale, Severity};
 use std::collections::BTreeMap;
 
 /// The minimum vertical distance between the ends of an arrow.
-const DROP_MIN: f64 = 12.0;
+/*>>ARROW_HEIGHT_MIN*/ const DROP_MIN: f64 = 12.0;
 /// The vertical space for an arrow's label.
 const LABEL_HEIGHT: f64 = 14.0;
 /// The minimum height of a step, which leaves space for its number.
-const STEP_MIN: f64 = 14.0;
+/*>>STEP_HEIGHT_MIN*/ const STEP_MIN: f64 = 14.0;
 /// The height of the short stub drawn for a message whose arrival is not shown.
-pub(super) const STUB_DROP: f64 = 10.0;
+/*>>STUB_HEIGHT*/ pub(super) const STUB_DROP: f64 = 10.0;
 
 /// An event to lay out, with its index in the scene's list of messages, spans or marks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Event {
     Send(usize),
     Arrive(usize),
-    Begin(usize),
-    End(usize),
+    /*>>SpanStart*/ Begin(usize),
+    /*>>SpanEnd*/ End(usize),
     Mark(usize),
     Violation,
 }
@@ -149,15 +149,15 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let (from, to) = scene.window;
     // Messages that arrive at the instant at which they are sent form a causal chain, in list
     // order.
-    let instant = scene
+    let instantaneous_messages = scene
         .messages
         .iter()
         .enumerate()
         .filter(|(_, message)| scene.arrival(message) == Some(message.sent));
     let chain_ends: BTreeMap<_, _> =
-        instant.clone().map(|(index, message)| (message.sent, index)).collect();
+        instantaneous_messages.clone().map(|(index, message)| (message.sent, index)).collect();
     let last_arrivals: BTreeMap<_, _> =
-        instant.map(|(index, message)| ((message.sent, message.to), index)).collect();
+        instantaneous_messages.map(|(index, message)| ((message.sent, message.to), index)).collect();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);

@@ -89,7 +89,7 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
     canvas.reserve(note.area);
 }
 
-pub(super) fn outline(style: Style, severity: Severity) -> Style {
+/*>>with_severity_outline*/ pub(super) fn outline(style: Style, severity: Severity) -> Style {
     match severity {
         Severity::Plain => style.edge(Colour::Strong, 1.0),
         Severity::Good => style.edge(Colour::Good, 1.0),

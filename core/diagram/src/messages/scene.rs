@@ -11,8 +11,7 @@ const LANES_MAX: usize = 40;
 /// The number of lanes up to which idle lanes are shown too.
 const FEW_LANES: usize = 7;
 const LANE_WIDTH_MIN: f64 = 30.0;
-/// The number of undelivered messages above which they are omitted, because they would hide the
-/// delivered ones.
+/// The number of undelivered messages above which they are omitted, because they would hide the delivered ones. They are kept if no message is delivered.
 const UNDELIVERED_MAX: usize = 40;
 
 /// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and
@@ -150,7 +149,7 @@ impl<'r> Scene<'r> {
 
     /// Returns the arrival time of `message`, unless it never arrives or does so after the visible
     /// time range.
-    pub fn arrival(&self, message: &Message) -> Option<i64> {
+    /*>>visible_arrival_time*/ pub fn arrival(&self, message: &Message) -> Option<i64> {
         message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
     }
 }

@@ -11,19 +11,18 @@ pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The maximum number of text lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
-/// The number of bars up to which a label may put its verb above its value, provided there are at
-/// most a quarter as many rows.
+/// The number of bars up to which a label may put its verb above its value, provided there are at most `FEW_BARS / 4` rows.
 const FEW_BARS: usize = 40;
 
 /// The appearance of a bar. Each kind differs from the others in more than its colour.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+/*>>BarKind*/ pub(super) enum Kind {
     /// An operation that changes the state, drawn filled.
     Mutating,
     /// An operation that changes nothing, drawn outlined.
     ReadOnly,
-    /// An operation that is never answered, or not by the time of the violation, drawn dashed.
-    Open,
+    /// An operation that is never answered, or that is still pending at the violation and not in the verdict's order, drawn dashed.
+    /*>>Pending*/ Open,
     /// A failed operation, drawn struck out.
     Failed,
     /// An operation that violates the model, drawn with a thick red outline.
@@ -67,7 +66,7 @@ pub(super) fn label(judged: &JudgedHistory, operation: usize) -> String {
 }
 
 /// Returns the lines of the longest label that fits on `bar`, and whether that label is complete.
-pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
+/*>>label_lines*/ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
     let labels = judged.labels;
     let operation = bar.operation;
     let max_width = label_area(scene, bar).width - 5.0;
@@ -158,7 +157,7 @@ pub(super) fn draw(
     canvas.reserve(area);
 }
 
-pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
+/*>>describe*/ pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
     let labels = judged.labels;
     let language = judged.labels.language;
     let operation = labels.operation(bar.operation);

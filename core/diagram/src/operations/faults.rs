@@ -17,7 +17,7 @@ pub(super) struct Fault<'r> {
     pub row: usize,
 }
 
-pub(super) fn faults<'r>(
+/*>>visible_faults*/ pub(super) fn faults<'r>(
     recording: &'r Recording,
     judged: &JudgedHistory,
     scene: &Scene,
@@ -34,7 +34,7 @@ pub(super) fn faults<'r>(
 }
 
 impl Fault<'_> {
-    pub fn stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
+    /*>>focus_stop*/ pub fn stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
         let labels = judged.labels;
         let span = self.span;
         let client = labels.row_heading(scene.rows[self.row]);

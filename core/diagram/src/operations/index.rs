@@ -18,7 +18,7 @@ pub(crate) struct HistoryIndex {
     /// The colour of each operation's value, independent of the visible time range.
     pub colours: Vec<Colour>,
     /// A map from each write to its fencing token and the operation that acquired the token.
-    pub tokens: BTreeMap<usize, (i64, usize)>,
+    /*>>fencing_tokens*/ pub tokens: BTreeMap<usize, (i64, usize)>,
     /// The operations that violate the model, starting with the one in the caption's headline.
     pub culprits: Vec<usize>,
     /// The other operations that the caption mentions.

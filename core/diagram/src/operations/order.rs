@@ -22,7 +22,7 @@ pub(super) struct Point {
 }
 
 /// A segment of the band, during which the object has one value.
-pub(super) struct Interval {
+/*>>BandSegment*/ pub(super) struct Interval {
     pub from: f64,
     pub colour: Colour,
     /// The candidate labels, longest first: the state with its key, and without.
@@ -32,7 +32,7 @@ pub(super) struct Interval {
 /// Returns `verdict` with its order stripped of the reads that are answered after the mismatched
 /// operation. The search includes them because they fit, but their results are unknown at the time
 /// of the violation, and the order is valid without them.
-pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
+/*>>without_reads_after_violation*/ pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
     let mut verdict = verdict.clone();
     if let Some(violation_time) =
         verdict.misfit.as_ref().and_then(|mismatch| history.operations[mismatch.operation].answered)
@@ -65,6 +65,7 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
         let is_open = judged.labels.operation(bar.operation).answered.is_none();
         (bar.area.x, if is_open { end } else { bar.area.right().min(end) })
     };
+    // Each range is the leftmost and the rightmost x coordinate that a point may take.
     let mut ranges: Vec<_> = placed.iter().map(range).collect();
     if placed.iter().all(|((_, at), _)| at.is_some()) {
         (1..ranges.len()).for_each(|i| ranges[i].0 = ranges[i].0.max(ranges[i - 1].0));
@@ -91,7 +92,7 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
 
 /// Replays the verdict's order and returns the segments of the band. Sets the entry in `colours` of
 /// each read-only operation to the colour of the state that it observes.
-pub(super) fn band(
+/*>>value_band*/ pub(super) fn band(
     judged: &JudgedHistory,
     scene: &Scene,
     points: &[Point],

@@ -20,7 +20,7 @@ pub(super) struct RowLayout {
     /// The indices of the bars whose labels are drawn above them, the most important first.
     pub callouts: Vec<usize>,
     /// The y coordinate of each row's centre.
-    pub rows: Vec<f64>,
+    /*>>row_centres*/ pub rows: Vec<f64>,
     pub top: f64,
     pub bottom: f64,
 }
@@ -29,6 +29,7 @@ impl RowLayout {
     /// Lays out the rows, and sets the y coordinate and height of each bar in `scene`.
     pub fn new(judged: &JudgedHistory, scene: &mut Scene) -> Self {
         let points = order::points(judged, scene);
+        // Order numbers are shown if three quarters of them fit, and labels if in addition half of the bars have space for one. A picture with few bars is exempt from both conditions.
         let numbers_fit =
             points.iter().filter(|point| point.number_fits).count() * 4 >= points.len() * 3;
         let has_numbers = (numbers_fit || scene.bars.len() <= FEW_BARS)

@@ -109,7 +109,7 @@ impl<'h> Scene<'h> {
 
     /// Sets the horizontal extent of each bar. The bar of an unanswered operation extends to its
     /// client's next bar, or to the edge.
-    fn extend_open_bars(&mut self, operations: &[Operation]) {
+    /*>>set_bar_extents*/ fn extend_open_bars(&mut self, operations: &[Operation]) {
         let mut next = BTreeMap::new();
         for bar in self.bars.iter_mut().rev() {
             let operation = &operations[bar.operation];

@@ -14,7 +14,7 @@ use switchyard_history::{Error, Place};
 /// The maximum number of messages inferred for one receiving event.
 const SENDERS_MAX: usize = 16;
 
-pub(super) type Clock = BTreeMap<String, u64>;
+/*>>VectorClock*/ pub(super) type Clock = BTreeMap<String, u64>;
 
 /// The events of a log, collected during parsing.
 #[derive(Default)]

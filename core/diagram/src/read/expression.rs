@@ -6,13 +6,13 @@ use switchyard_history::{Error, Place};
 
 /// The budget for matching. The worst-case cost per capture group is the compiled expression's size
 /// times the text's length, both in bytes.
-pub(super) const WORK_MAX: u64 = 16_000_000_000;
+/*>>MATCH_COST_MAX*/ pub(super) const WORK_MAX: u64 = 16_000_000_000;
 const BYTES_MAX: usize = 64_000;
 const GROUPS_MAX: usize = 24;
 const TOO_LONG: &str =
     "matching would take too long: expected a simpler expression or a shorter log";
 
-pub(super) struct Expression {
+/*>>BudgetedRegex*/ pub(super) struct Expression {
     pub regex: Regex,
     /// A close upper bound on the compiled size of `regex`.
     bytes: u64,
@@ -39,7 +39,7 @@ impl Expression {
 
     /// Deducts the cost of matching `text` from `budget` and returns the regex, or an error if the
     /// budget is exhausted.
-    pub fn charge(&self, text: &str, budget: &mut u64) -> Result<&Regex, Error> {
+    /*>>charge_for_match*/ pub fn charge(&self, text: &str, budget: &mut u64) -> Result<&Regex, Error> {
         *budget = budget
             .checked_sub(self.bytes * text.len() as u64)
             .ok_or_else(|| error(self.position, TOO_LONG))?;
@@ -49,7 +49,7 @@ impl Expression {
 
 /// Escapes the braces that are not part of a repetition count. ShiViz uses JavaScript's regular
 /// expressions, in which such braces are literals.
-fn escaped(source: &str) -> String {
+/*>>escape_literal_braces*/ fn escaped(source: &str) -> String {
     let mut pattern = String::new();
     let mut is_escaped = false;
     let mut in_repetition = false;

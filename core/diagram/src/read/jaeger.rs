@@ -85,7 +85,7 @@ fn str_or_empty(text: &Value) -> &str {
 }
 
 /// Returns the value of `key` in a list of tags, or null.
-fn field<'v>(tags: &'v Value, key: &str) -> &'v Value {
+/*>>tag_value*/ fn field<'v>(tags: &'v Value, key: &str) -> &'v Value {
     static NULL: Value = Value::Null;
     items(tags).iter().find(|tag| tag["key"] == key).map_or(&NULL, |tag| &tag["value"])
 }

@@ -47,7 +47,7 @@ struct ScopeSpans {
 }
 
 #[derive(Deserialize)]
-pub(super) struct Record {
+/*>>SpanRecord*/ pub(super) struct Record {
     #[serde(default, rename = "traceId", alias = "trace_id")]
     pub trace: String,
     #[serde(default, rename = "spanId", alias = "span_id")]
@@ -134,7 +134,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
 }
 
 /// Builds a recording from spans, each paired with the index of its service in `services`.
-pub(super) fn recording(
+/*>>recording_from_spans*/ pub(super) fn recording(
     services: &[String],
     mut records: Vec<(usize, Record)>,
 ) -> Result<Recording, Error> {
@@ -146,12 +146,8 @@ pub(super) fn recording(
         record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0)
     };
     records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
-    let origin = records
-        .first()
-        .ok_or_else(|| error(START, "there is no span here: expected a trace"))?
-        .1
-        .start
-        .0;
+    let (_, first_record) = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?;
+let origin = first_record.start.0;
     let mut recording = Recording { scale: Scale::Nanoseconds, ..Recording::default() };
     let mut lanes = BTreeMap::new();
     for (service, record) in &records {
@@ -206,7 +202,7 @@ pub(super) fn recording(
     Ok(recording)
 }
 
-fn service(resource: &Value) -> String {
+/*>>service_name*/ fn service(resource: &Value) -> String {
     let mut attributes = resource["attributes"].as_array().into_iter().flatten();
     let value = attributes
         .find(|attribute| attribute["key"] == "service.name")

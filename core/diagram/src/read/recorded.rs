@@ -92,7 +92,8 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     Ok(recording)
 }
 
-fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
+/// Adds `row` to the list of `recording` named `list`, or returns `None` if the row is malformed. The module's documentation gives the columns.
+/*>>add_row*/ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
     let count = recording.lanes.len() as u64;
     let lane =
         |column: usize| row[column].as_u64().filter(|lane| *lane < count).map(|lane| lane as usize);

@@ -11,7 +11,7 @@ pub const FONT_FAMILY: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvet
 
 /// A collector of SVG elements, in painting order.
 pub struct SvgBuilder {
-    paint: fn(Colour) -> &'static str,
+    /*>>palette*/ paint: fn(Colour) -> &'static str,
     /// The colour scheme of a standalone file. If set, elements get CSS classes, through which a
     /// page or a print style can recolour them.
     colour_scheme: Option<ColourScheme>,
@@ -47,7 +47,8 @@ impl SvgBuilder {
             ("height", height.max(0.0)),
             ("rx", radius),
         ];
-        self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
+        // Square corners need no `rx`, the last attribute.
+self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
     }
 
     pub fn circle(&mut self, x: f64, y: f64, radius: f64, style: Style) {
@@ -157,14 +158,14 @@ impl SvgBuilder {
     }
 
     /// Adds `parent`, with the output of `draw` appended to its children.
-    pub fn within(&mut self, parent: Element, draw: impl FnOnce(&mut Self)) {
+    /*>>with_parent*/ pub fn within(&mut self, parent: Element, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
         draw(self);
         self.group_from(first, parent);
     }
 
     /// Returns the number of top-level elements so far, for [`SvgBuilder::group_from`].
-    pub fn count(&self) -> usize {
+    /*>>element_count*/ pub fn count(&self) -> usize {
         self.elements.len()
     }
 
@@ -175,7 +176,7 @@ impl SvgBuilder {
     }
 
     /// Removes and returns all elements.
-    pub fn take(&mut self) -> Vec<Element> {
+    /*>>take_elements*/ pub fn take(&mut self) -> Vec<Element> {
         std::mem::take(&mut self.elements)
     }
 

@@ -47,7 +47,7 @@ impl Element {
 }
 
 /// Formats `value` for SVG, rounded to two decimals and without trailing zeros.
-pub fn number(value: f64) -> String {
+/*>>svg_number*/ pub fn number(value: f64) -> String {
     let hundredths = (value * 100.0).round() as i64;
     let sign = if hundredths < 0 { "-" } else { "" };
     let hundredths = hundredths.unsigned_abs();
@@ -60,7 +60,7 @@ pub fn number(value: f64) -> String {
 
 /// Escapes `text` for an SVG or HTML element or attribute, on one line. Characters that XML forbids
 /// become U+FFFD.
-pub fn escaped(text: &str) -> String {
+/*>>escape_xml*/ pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for character in text.chars() {
         match character {

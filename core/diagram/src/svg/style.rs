@@ -25,7 +25,7 @@ impl Style {
     }
 
     /// Adds an outline of `colour` and `width`.
-    pub fn edge(self, colour: Colour, width: f64) -> Self {
+    /*>>with_outline*/ pub fn edge(self, colour: Colour, width: f64) -> Self {
         Self { stroke: Some(colour), width, ..self }
     }
 
@@ -72,11 +72,11 @@ impl TextStyle {
         Self { bold: true, ..self }
     }
 
-    pub fn middle(self) -> Self {
+    /*>>centred*/ pub fn middle(self) -> Self {
         Self { anchor: Anchor::Middle, ..self }
     }
 
-    pub fn end(self) -> Self {
+    /*>>right_aligned*/ pub fn end(self) -> Self {
         Self { anchor: Anchor::End, ..self }
     }
 }

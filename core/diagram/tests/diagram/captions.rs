@@ -112,7 +112,8 @@ fn every_model_has_a_name_and_a_sentence_of_its_own_in_both_languages() {
     let all = definitions
         .iter()
         .flat_map(|(name, sentence)| [&name.en, &name.zh, &sentence.en, &sentence.zh]);
-    assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
+    // Each of the 18 models has four distinct texts.
+assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn markup_in_names_and_values_stays_text() {
 
 const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
 
-fn options(rng: &mut Lcg, view: View) -> Options {
+/*>>random_options*/ fn options(rng: &mut Lcg, view: View) -> Options {
     let window =
         (rng.below(3) == 0).then(|| (TIMES[rng.below(8)], [3, 20, i64::MAX][rng.below(3)]));
     let width = [0, 390, 700, u32::MAX][rng.below(4)];

@@ -6,7 +6,7 @@ use switchyard_diagram::{
 use switchyard_history::Consistency;
 
 /// A history in which B reads 2 after it has read 3. Times are in microseconds.
-pub const STALE: &str =
+/*>>STALE_READ_HISTORY*/ pub const STALE: &str =
     "A,write,x,1,4000,17000\nB,read,x,0,5000,16000\nC,read,x,1,13000,25000\nA,read,x,1,21000,32000
 B,write,x,2,22000,37000\nC,read,x,2,31000,43000\nA,write,x,3,44000,60000\nC,read,x,2,47000,58000
 B,read,x,3,52000,66000\nC,read,x,3,66000,78000\nB,read,x,2,71000,83000\nA,read,x,3,74000,89000";
@@ -62,7 +62,7 @@ impl Lcg {
     }
 }
 
-pub fn judged(text: &str, consistency: &str) -> Judged {
+/*>>read_and_judge*/ pub fn judged(text: &str, consistency: &str) -> Judged {
     Judged::new(read(text).expect("a sample"), Consistency::named(consistency)).expect("a sample")
 }
 
@@ -73,7 +73,7 @@ pub fn judged_in_microseconds(text: &str) -> Judged {
 
 /// Returns a CSV history of a register whose operations take effect a millisecond apart. The
 /// operation at index `stale`, if any, reads the first value written.
-pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
+/*>>register_history*/ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
     let mut rng = Lcg(7);
     let mut value = 0;
     let mut table = String::new();
@@ -93,7 +93,7 @@ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> Stri
 
 /// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost
 /// messages.
-pub fn elections(nodes: usize, steps: i64) -> Judged {
+/*>>election_recording*/ pub fn elections(nodes: usize, steps: i64) -> Judged {
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
     let mut rng = Lcg(3);
@@ -143,7 +143,7 @@ pub fn elections(nodes: usize, steps: i64) -> Judged {
     Judged::new(recording, None).expect("no history")
 }
 
-pub fn curve(hits: &[u32]) -> Vec<Chance> {
+/*>>failure_estimates*/ pub fn curve(hits: &[u32]) -> Vec<Chance> {
     let estimate = |(index, &hits): (usize, &u32)| {
         let causes =
             Vec::from_iter((index % 2 == 1).then(|| text!("n{index} crashes", "n{index} 崩溃")));

@@ -20,7 +20,7 @@ pub fn parse(drawing: &Drawing) -> Document<'_> {
     Document::parse(&drawing.svg).unwrap_or_else(|error| panic!("{error}: {}", drawing.svg))
 }
 
-pub fn number(node: Node, name: &str) -> f64 {
+/*>>numeric_attribute*/ pub fn number(node: Node, name: &str) -> f64 {
     node.attribute(name)
         .and_then(|value| value.parse().ok())
         .unwrap_or_else(|| panic!("no {name} in {node:?}"))
@@ -30,7 +30,7 @@ pub fn find_part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>>
     document.descendants().find(|node| node.attribute("data-part") == Some(name))
 }
 
-pub fn find_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
+/*>>find_focus_stop*/ pub fn find_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
     document
         .descendants()
         .find(|node| node.attribute("data-stop") == Some(&id.to_string()))
@@ -52,7 +52,7 @@ pub fn text_contents(node: Node) -> Vec<String> {
 }
 
 /// Returns the bounds of the first rectangle within `node`.
-pub fn rect(node: Node) -> Bounds {
+/*>>first_rect_bounds*/ pub fn rect(node: Node) -> Bounds {
     let rect =
         node.descendants().find(|element| element.has_tag_name("rect")).expect("a rectangle");
     let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| number(rect, name));
@@ -60,7 +60,7 @@ pub fn rect(node: Node) -> Bounds {
 }
 
 /// Returns the coordinates of the first path within `node`.
-pub fn path(node: Node) -> Vec<f64> {
+/*>>first_path_coordinates*/ pub fn path(node: Node) -> Vec<f64> {
     let data = node.descendants().find_map(|element| element.attribute("d")).expect("a path");
     data.split(['M', 'L', 'C', ' ']).filter_map(|part| part.parse().ok()).collect()
 }
@@ -89,7 +89,7 @@ pub fn text_bounds(text: Node) -> Bounds {
 
 /// Asserts that no text overlaps another or leaves the picture, and that every keyboard focus stop
 /// has exactly one element.
-pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
+/*>>assert_valid_layout*/ pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();
     let texts: Vec<_> =
