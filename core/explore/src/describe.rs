@@ -20,7 +20,7 @@ pub trait Describe: Model {
 
 /// A description of one step. A message has the same label when it is sent and when it is received.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Description {
+/*>>StepDescription*/ pub struct Description {
     /// The step as written in a file, such as `deliver Prepare S1 S2`. The text is unique among a
     /// state's steps.
     pub words: String,

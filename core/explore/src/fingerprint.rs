@@ -11,6 +11,7 @@ use std::hash::{Hash, Hasher};
 ///
 /// The exception is a slice of `usize` or `isize`, which `std` hands over as raw bytes.
 pub fn fingerprint(value: &impl Hash) -> u64 {
+    // The seed is the first 64 fractional bits of pi.
     let mut hasher = FoldHasher(0x243f_6a88_85a3_08d3);
     value.hash(&mut hasher);
     hasher.finish()
@@ -18,7 +19,7 @@ pub fn fingerprint(value: &impl Hash) -> u64 {
 
 /// Applies the SplitMix64 finalizer, a bijection that distributes numbers evenly.
 #[inline]
-pub(crate) fn mix(word: u64) -> u64 {
+/*>>splitmix64*/ pub(crate) fn mix(word: u64) -> u64 {
     let word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     word ^ (word >> 31)
@@ -42,6 +43,7 @@ impl Hasher for FoldHasher {
 
     #[inline]
     fn write_u64(&mut self, word: u64) {
+        // The multiplier is 2^64 divided by the golden ratio.
         let product = u128::from(self.0 ^ word) * 0x9e37_79b9_7f4a_7c15;
         self.0 = (product >> 64) as u64 ^ product as u64;
     }

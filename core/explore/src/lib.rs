@@ -28,7 +28,7 @@ pub use search::explore;
 
 /// Returns the indices of the set bits, lowest first.
 #[inline]
-fn set_bits(mut bits: u64) -> impl Iterator<Item = usize> {
+/*>>set_bit_indices*/ fn set_bits(mut bits: u64) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let index = (bits != 0).then(|| bits.trailing_zeros() as usize)?;
         bits &= bits - 1;

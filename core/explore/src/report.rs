@@ -4,8 +4,9 @@ use crate::{Expect, Property};
 
 /// The limits at which a search stops even if unvisited states remain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Limits {
+/*>>SearchLimits*/ pub struct Limits {
     /// The maximum number of steps from the initial state.
+    /// `None` means no limit.
     pub depth: Option<u32>,
     /// The maximum number of distinct states. The initial state is always visited.
     pub states: u64,
@@ -14,7 +15,7 @@ pub struct Limits {
 }
 
 impl Default for Limits {
-    /// Returns limits of any depth and about 100 MB of states, using only the caller's thread.
+    /// Returns limits of any depth and 10 million states (about 100 MB), using only the caller's thread.
     fn default() -> Self {
         Self { depth: None, states: 10_000_000, threads: 1 }
     }
@@ -49,10 +50,10 @@ pub struct Report<S> {
 
 /// The search result for one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding<S> {
+/*>>PropertyResult*/ pub struct Finding<S> {
     /// The property.
     pub property: Property,
-    /// A shortest counterexample, or for [`Expect::Sometimes`] a shortest example.
+    /// A shortest counterexample, or for [`Expect::Sometimes`] a shortest example; `None` if none was found.
     pub path: Option<Vec<S>>,
 }
 

@@ -45,7 +45,7 @@ pub fn explore<M: Model>(
             .map(|index| 1 << index)
             .sum()
     };
-    let open = OpenProperties {
+    let undecided = OpenProperties {
         always: property_mask(Expect::Always),
         sometimes: property_mask(Expect::Sometimes),
     };
@@ -53,7 +53,7 @@ pub fn explore<M: Model>(
     let mut search = Search {
         model,
         limits,
-        open,
+        open: undecided,
         seen: Seen::new(),
         distinct: (start.unmet != 0).then(Seen::new),
         tree: Tree::new(start.clone()),
@@ -79,14 +79,14 @@ pub fn explore<M: Model>(
 
 /// Bitsets of the undecided properties that a single state can prove or refute.
 #[derive(Clone, Copy)]
-struct OpenProperties {
+/*>>UndecidedProperties*/ struct OpenProperties {
     always: u64,
     sometimes: u64,
 }
 
 impl OpenProperties {
     /// Returns the bitset of the undecided properties that `state` proves or refutes.
-    fn settled_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
+    /*>>decided_by*/ fn settled_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
         let settles =
             |index: &usize| model.holds(*index, state) == (self.sometimes >> index & 1 == 1);
         set_bits(self.always | self.sometimes).filter(settles).map(|index| 1 << index).sum()
@@ -99,7 +99,7 @@ struct Stopped;
 struct Search<'a, M: Model> {
     model: &'a M,
     limits: &'a Limits,
-    open: OpenProperties,
+    /*>>undecided*/ open: OpenProperties,
     /// The keys of the tree's nodes.
     seen: Seen,
     /// The fingerprints of the nodes' states. Present only if `Eventually` properties can give one
@@ -207,7 +207,7 @@ impl<M: Model> Search<'_, M> {
 
     /// Records the node at `position` as the example or counterexample of each undecided property
     /// in the bitset `properties`.
-    fn settle(&mut self, properties: u64, position: Position) {
+    /*>>record_witness*/ fn settle(&mut self, properties: u64, position: Position) {
         for index in set_bits(properties) {
             if self.found[index].is_none() {
                 self.found[index] = Some(position);

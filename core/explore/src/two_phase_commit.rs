@@ -41,7 +41,7 @@ pub struct State {
     voted: u16,
     /// The managers whose `Prepared` message the coordinator has received.
     counted: u16,
-    /// Invariant: no manager is in both `committed` and `aborted`.
+    /// The managers that have committed. Invariant: none of them is in `aborted`.
     committed: u16,
     aborted: u16,
 }
@@ -155,7 +155,8 @@ impl Model for TwoPhaseCommit {
 
     #[inline]
     fn holds(&self, property: usize, state: &State) -> bool {
-        match property {
+        // `property` is an index into the list that `properties` returns.
+match property {
             0 => state.committed == 0 || state.aborted == 0,
             1 => state.committed == self.all_managers(),
             _ => state.aborted == self.all_managers(),

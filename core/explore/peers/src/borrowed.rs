@@ -5,7 +5,7 @@ use stateright::Expectation;
 use std::hash::Hash;
 use switchyard_explore::{Expect, Model, Property, fingerprint};
 
-pub struct Borrowed<M: stateright::Model> {
+/*>>StaterightAdapter*/ pub struct Borrowed<M: stateright::Model> {
     model: M,
     properties: Vec<stateright::Property<M>>,
 }

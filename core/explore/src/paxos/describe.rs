@@ -77,11 +77,11 @@ fn label(message: Message) -> String {
     }
 }
 
-fn name(node: u8) -> String {
+/*>>node_name*/ fn name(node: u8) -> String {
     if node < SERVERS { format!("S{}", node + 1) } else { format!("C{}", node - SERVERS + 1) }
 }
 
-fn ballot(ballot: Ballot) -> String {
+/*>>ballot_name*/ fn ballot(ballot: Ballot) -> String {
     format!("{}.{}", ballot / SERVERS, ballot % SERVERS + 1)
 }
 

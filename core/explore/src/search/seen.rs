@@ -13,7 +13,7 @@ const EMPTY: u64 = u64::MAX;
 /// The number of overflow slots that are appended to a shard at a time.
 const OVERFLOW: usize = 32;
 
-pub struct Seen {
+/*>>FingerprintSet*/ pub struct Seen {
     shards: Vec<Shard>,
     /// The number of entries that can be added before the shards grow.
     spare_capacity: usize,

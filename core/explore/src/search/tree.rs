@@ -77,7 +77,7 @@ impl<M: Model> Tree<M> {
     }
 
     /// Returns the number of nodes in the last level.
-    pub fn width(&self) -> usize {
+    /*>>frontier_size*/ pub fn width(&self) -> usize {
         self.levels.last().map_or(1, Level::width)
     }
 
@@ -191,7 +191,7 @@ impl Cursor {
 }
 
 /// A path from the cached level to a node of the last level. The path only moves to the right.
-pub struct Walk<M: Model> {
+/*>>FrontierWalk*/ pub struct Walk<M: Model> {
     /// One frame for each level below the cached one.
     frames: Vec<Frame<M>>,
 }

@@ -20,7 +20,7 @@ pub struct Batch<'a, M: Model> {
     pub model: &'a M,
     pub tree: &'a Tree<M>,
     pub seen: &'a Seen,
-    pub open: OpenProperties,
+    /*>>undecided*/ pub open: OpenProperties,
 }
 
 /// The result of expanding one chunk of parents.
@@ -29,17 +29,17 @@ pub struct Expansion {
     pub transitions: u64,
     /// The indices of parents at which a path ends, each with the bitset of its unmet `Eventually`
     /// properties.
-    pub ends: Vec<(usize, u64)>,
+    /*>>terminal_nodes*/ pub ends: Vec<(usize, u64)>,
     pub candidates: Vec<Candidate>,
 }
 
 /// A node that no earlier batch has found.
-pub struct Candidate {
+/*>>CandidateNode*/ pub struct Candidate {
     pub key: u64,
     pub fingerprint: u64,
     pub edge: Edge,
     /// A bitset of the undecided properties that the node's state proves or refutes.
-    pub settles: u64,
+    /*>>decided_properties*/ pub settles: u64,
 }
 
 impl<M: Model> Batch<'_, M> {
@@ -104,7 +104,7 @@ impl<M: Model> Worker<M> {
     }
 
     /// Prepares for the next level.
-    pub fn rewind(&mut self) {
+    /*>>start_level*/ pub fn rewind(&mut self) {
         self.walk = Walk::new();
     }
 

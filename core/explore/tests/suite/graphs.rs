@@ -38,7 +38,8 @@ impl Model for Graph {
     }
 
     fn holds(&self, property: usize, state: &u32) -> bool {
-        self.properties[property].1[*state as usize]
+        let (_, holds_at) = &self.properties[property];
+holds_at[*state as usize]
     }
 }
 
@@ -76,7 +77,7 @@ impl Graph {
     /// Returns the length of the shortest path that proves or refutes a property, using the
     /// reference search.
     fn shortest(&self, property: usize) -> Option<usize> {
-        let expect = self.properties[property].0;
+        let (expect, _) = self.properties[property];
         let levels =
             levels(self, |node| expect != Expect::Eventually || !self.holds(property, node));
         levels.iter().position(|level| level.iter().any(|node| self.is_settled_at(property, *node)))
@@ -113,6 +114,7 @@ fn counts_and_shortest_paths_match_the_reference_search() {
     for seed in 0..240 {
         // The large graphs have levels that are too wide to be cached.
         let nodes = if seed % 5 == 0 { 4000 } else { 30 };
+        // Kinds 0, 1 and 2 are `Always`, `Sometimes` and `Eventually`.
         let kind = seed as usize % 3;
         let graph = Graph::random(seed, nodes, u64::from(nodes / 2));
         let rare = one_in(u64::from(nodes), seed);
@@ -134,7 +136,8 @@ fn counts_and_shortest_paths_match_the_reference_search() {
         }
         assert_eq!(report.complete, kind == 1 || first.is_none(), "seed {seed}");
         let mut levels = levels(&graph, |_| true);
-        levels.truncate(
+        // A refuted `Eventually` is noticed while its node is expanded, which adds one level.
+levels.truncate(
             first.filter(|_| kind != 1).map_or(usize::MAX, |length| length + 1 + kind / 2),
         );
         assert_eq!(report.states, levels.concat().len() as u64, "seed {seed}");

@@ -15,7 +15,7 @@ fn verdicts<S>(report: &Report<S>) -> Vec<Option<bool>> {
     report.findings.iter().map(|finding| finding.holds(report.complete)).collect()
 }
 
-fn commit(managers: u8) -> TwoPhaseCommit {
+/*>>two_phase_commit*/ fn commit(managers: u8) -> TwoPhaseCommit {
     TwoPhaseCommit { managers, ..TwoPhaseCommit::default() }
 }
 
