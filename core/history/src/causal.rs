@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 /// A variant of causal consistency. `Convergent` and `Memory` each imply `Weak`, but not each
 /// other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Causal {
+/*>>CausalVariant*/ pub enum Causal {
     /// CC: each read is explained by some order of its causal past.
     Weak,
     /// CCv: all reads are explained by one order of the writes, as with last-writer-wins.

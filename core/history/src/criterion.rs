@@ -30,7 +30,7 @@ impl Criterion {
     }
 
     /// Looks up a model by its name, or by its name in the Elle checker.
-    pub fn named(name: &str) -> Option<Self> {
+    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
         let name = if name == "strong-serializable" {
             Self::StrictSerializable.name_and_adjective().0
         } else {

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// Maximum length of an order that is shown in full.
 const ORDER_MAX: usize = 20;
 /// Number of final operations shown from a longer order that ends at a mismatch.
-const TAIL: usize = 8;
+/*>>ORDER_TAIL_LENGTH*/ const TAIL: usize = 8;
 /// Maximum number of accesses shown for a transaction.
 const ACCESSES_MAX: usize = 6;
 
@@ -192,7 +192,7 @@ impl Describer<'_> {
     }
 
     /// Describes the operation at `index`, for example as `B's read x → 2 (line 12)`.
-    fn name(&self, index: usize) -> String {
+    /*>>operation_label*/ fn name(&self, index: usize) -> String {
         let operation = &self.history.operations[index];
         let mut text = match &self.history.clients[operation.client] {
             Value::Int(number) => format!("client {number}'s {}", operation.name),
@@ -249,7 +249,7 @@ fn accesses(parts: &[Access]) -> String {
 
 /// Formats a duration in the history's time units as a decimal number, on the scale of the source
 /// file.
-fn duration(history: &History, units: i64) -> String {
+/*>>format_duration*/ fn duration(history: &History, units: i64) -> String {
     let decimals = history.decimals as usize;
     let digits = format!("{units:0width$}", width = decimals + 1);
     let (integer, fraction) = digits.split_at(digits.len() - decimals);

@@ -17,7 +17,7 @@ impl Graph {
         Self { outgoing: vec![Vec::new(); nodes] }
     }
 
-    pub(crate) fn add(&mut self, from: usize, to: usize, label: usize) {
+    /*>>add_edge*/ pub(crate) fn add(&mut self, from: usize, to: usize, label: usize) {
         self.outgoing[from].push((to, label));
     }
 
@@ -74,7 +74,7 @@ impl Graph {
     }
 
     /// Returns the edge labels of some cycle, which is the shortest one through its first edge.
-    pub(crate) fn cycle(&self, work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
+    /*>>find_cycle*/ pub(crate) fn cycle(&self, work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
         work.spend(8 * (self.outgoing.len() + self.edges().count()))?;
         let components = self.components();
         let Some((from, to, label)) =
@@ -89,7 +89,7 @@ impl Graph {
 
     /// Returns the edge labels of a shortest path from `start` to `goal`. `components` must be this
     /// graph's; components after the goal's are skipped.
-    pub(crate) fn path(
+    /*>>shortest_path*/ pub(crate) fn path(
         &self,
         (start, goal): (usize, usize),
         components: &[usize],

@@ -105,7 +105,7 @@ pub enum Outcome {
 
 /// A position in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Place {
+/*>>SourcePosition*/ pub struct Place {
     /// The line number, starting at 1.
     pub line: usize,
     /// The column in characters, starting at 1.
@@ -123,7 +123,7 @@ pub struct Error {
 
 impl History {
     /// Returns the value of `key` before the first write.
-    pub fn initial_of(&self, key: &Value) -> &Value {
+    /*>>initial_value*/ pub fn initial_of(&self, key: &Value) -> &Value {
         match &self.initial {
             Value::Map(keys) => keys
                 .iter()
@@ -134,7 +134,7 @@ impl History {
     }
 
     /// Returns the initial state of the object `key`, in the form that [`Model::apply`] expects.
-    pub fn start(&self, key: &Value) -> Value {
+    /*>>initial_state*/ pub fn start(&self, key: &Value) -> Value {
         if self.model != Model::Transactions {
             return self.model.canonical_state(self.initial_of(key));
         }

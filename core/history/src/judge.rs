@@ -9,9 +9,8 @@ use crate::{
     Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order,
 };
 
-/// Maximum number of transactions for which a search supplements cycle detection, by adding an
-/// order or a mismatch, or by deciding a case that cycles leave open.
-const SEARCHED_MAX: usize = 200;
+/// Maximum number of transactions for which a search supplements cycle detection, by adding an order or a mismatch, or by deciding an isolation level that cycles leave open. Undecided strict serializability is searched at any length.
+/*>>SEARCHED_TRANSACTIONS_MAX*/ const SEARCHED_MAX: usize = 200;
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +76,7 @@ impl Consistency {
 
     /// Looks up a model by its name in [`Self::ALL`] or in the Elle checker. Repeatable read maps
     /// to serializable, because they are equal without predicate reads.
-    pub fn named(name: &str) -> Option<Self> {
+    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
         let name = match name {
             "strict-serializable" | "strong-serializable" => "linearizable",
             "repeatable-read" => "serializable",
@@ -109,7 +108,7 @@ impl Consistency {
 
 /// The parameters of a consistency check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Question {
+/*>>ConsistencyCheck*/ pub struct Question {
     /// The model to check.
     pub consistency: Consistency,
     /// The permitted lag for [`Consistency::BoundedStaleness`].
@@ -121,7 +120,7 @@ pub struct Question {
 impl Question {
     /// Returns the default check for `history`: serializability for list appends, fencing for
     /// writes under a lock, and otherwise linearizability.
-    pub fn about(history: &History) -> Self {
+    /*>>default_for*/ pub fn about(history: &History) -> Self {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
         let consistency = if has_lists(history) {
             Consistency::Isolation(Isolation::Serializable)
@@ -185,7 +184,7 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
         .map_or(verdict, Ok)
 }
 
-pub(crate) fn has_lists(history: &History) -> bool {
+/*>>has_list_appends*/ pub(crate) fn has_lists(history: &History) -> bool {
     history
         .operations
         .iter()

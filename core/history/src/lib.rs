@@ -18,7 +18,7 @@
 //! assert_eq!(verdict.misfit.unwrap().operation, 2);
 //! ```
 //!
-//! # The map
+//! # Modules
 //!
 //! Modules are listed in dependency order: each uses only those above it.
 //!

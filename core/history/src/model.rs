@@ -43,7 +43,7 @@ impl Model {
     ];
 
     /// Looks up a model by its name in this crate, Knossos, Elle or porcupine.
-    pub fn named(name: &str) -> Option<Self> {
+    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
         match &*name.replace('_', "-") {
             "cas-register" | "cas" | "etcd" => Some(Self::Register),
             "kv" => Some(Self::KeyValue),
@@ -185,7 +185,7 @@ fn push(state: &mut Value, item: &Value) {
 
 fn apply_access(keys: &mut [(Value, Value)], access: &Access) -> bool {
     let Ok(index) = keys.binary_search_by(|(key, _)| key.cmp(access.key())) else { return false };
-    let state = &mut keys[index].1;
+    let (_, state) = &mut keys[index];
     match access {
         Access::Read(_, value) => return state == value || (state.is_empty() && value.is_empty()),
         Access::Write(_, value) => *state = value.clone(),

@@ -151,7 +151,7 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
 
 /// Returns the prefix of `indices` that was called no later than `time`. Once a violation is known,
 /// only an earlier one matters.
-fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> &'h [usize] {
+/*>>called_no_later_than*/ fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> &'h [usize] {
     time.map_or(indices, |time| {
         &indices[..indices.partition_point(|&index| history.operations[index].called <= time)]
     })
@@ -159,7 +159,7 @@ fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> 
 
 /// Assigns each operation a linearization point midway between the earliest and latest times that
 /// `order` allows. Both bounds are non-decreasing along the order, so the midpoints are too.
-fn points(history: &History, order: &[usize]) -> Vec<Point> {
+/*>>linearization_points*/ fn points(history: &History, order: &[usize]) -> Vec<Point> {
     let mut earliest = i64::MIN;
     let earliest_point = |&operation: &usize| {
         earliest = earliest.max(history.operations[operation].called);

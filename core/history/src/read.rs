@@ -18,14 +18,14 @@ use crate::{Access, Action, Error, History, Model, Operation, Place, Value};
 
 /// Maximum input size in bytes. The parsed values take up to twenty times as much memory.
 const BYTES_MAX: usize = if usize::BITS < 64 { 64_000_000 } else { 256_000_000 };
-const START: Place = Place { line: 1, column: 1 };
+/*>>START_OF_FILE*/ const START: Place = Place { line: 1, column: 1 };
 /// Maximum number of skipped lines that [`Reading::note`] lists.
 const LISTED_LINES_MAX: usize = 5;
 
 /// A parsed history, with the lines of its file that were skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Reading {
+/*>>ParsedHistory*/ pub struct Reading {
     /// The parsed history.
     pub history: History,
     /// The ascending numbers of the skipped lines: events of the nemesis (Jepsen's fault injector),
@@ -35,7 +35,7 @@ pub struct Reading {
 
 impl Reading {
     /// Returns a sentence that describes [`Self::left_out`], or `None` if no line was skipped.
-    pub fn note(&self) -> Option<String> {
+    /*>>skipped_lines_message*/ pub fn note(&self) -> Option<String> {
         let lines: Vec<_> =
             self.left_out.iter().take(LISTED_LINES_MAX).map(usize::to_string).collect();
         let lines = lines.join(", ");
@@ -63,7 +63,7 @@ pub fn read(text: &str) -> Result<History, Error> {
 ///
 /// # Errors
 /// Returns an error in the same cases as [`read()`].
-pub fn read_all(text: &str) -> Result<Reading, Error> {
+/*>>read_with_skipped_lines*/ pub fn read_all(text: &str) -> Result<Reading, Error> {
     if text.len() > BYTES_MAX {
         return Err(START.error(format!(
             "the text is too long: expected at most {} MB",
@@ -119,7 +119,7 @@ impl Value {
     }
 }
 
-fn with_operations(history: History) -> Result<History, Error> {
+/*>>require_operations*/ fn with_operations(history: History) -> Result<History, Error> {
     if history.operations.is_empty() {
         return Err(START.error("there is no operation of a client here: expected a history"));
     }

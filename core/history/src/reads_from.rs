@@ -13,14 +13,13 @@ pub(crate) struct TracedHistory {
     /// read. If its client continued, the write may have taken effect later, so it forms a separate
     /// session.
     pub(crate) sessions: Vec<Vec<usize>>,
-    /// The key that each operation writes.
+    /// The index of the key that each operation writes; `None` unless it is a write that took effect.
     pub(crate) written_keys: Vec<Option<usize>>,
-    /// The keys that each operation reads, each with the write whose value it returns (`None` for
-    /// the initial value).
+    /// The keys that each operation reads, each with the write whose value it returns (`None` for the initial value and for a value that was never written).
     pub(crate) reads: Vec<Vec<(usize, Option<usize>)>>,
     pub(crate) key_count: usize,
     /// The first read of a value that was never written.
-    pub(crate) thin_air: Option<Finding>,
+    /*>>thin_air_read*/ pub(crate) thin_air: Option<Finding>,
 }
 
 impl TracedHistory {

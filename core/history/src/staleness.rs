@@ -11,7 +11,7 @@ use crate::{Error, History, Verdict, Work};
 
 /// Limits on the staleness of a read. Every limit that is set must be met.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Bound {
+/*>>StalenessBound*/ pub struct Bound {
     /// Maximum number of writes that a read may miss.
     pub versions: Option<usize>,
     /// Maximum time from the completion of the first missed write to the read's call, in the

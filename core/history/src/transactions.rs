@@ -42,7 +42,7 @@ pub enum Isolation {
 
 impl Anomaly {
     /// Returns the weakest isolation level that forbids this anomaly.
-    pub fn forbidden_from(self) -> Isolation {
+    /*>>weakest_forbidding_level*/ pub fn forbidden_from(self) -> Isolation {
         match self {
             Self::LostUpdate | Self::GSingle | Self::GNonadjacent => Isolation::Snapshot,
             Self::WriteSkew | Self::G2 => Isolation::Serializable,
@@ -109,7 +109,7 @@ fn search(
 
 /// Adds to `work` the cost of the linear passes over the history, so that the caller's budget
 /// limits only the search.
-fn with_pass_budget(history: &History, work: Work) -> Work {
+/*>>plus_linear_pass_cost*/ fn with_pass_budget(history: &History, work: Work) -> Work {
     /// The maximum graph-processing cost of an access that has few edges.
     const ACCESS_COST: u64 = 256;
     let accesses: usize =
@@ -117,7 +117,7 @@ fn with_pass_budget(history: &History, work: Work) -> Work {
     Work(work.0.saturating_add(ACCESS_COST * accesses as u64))
 }
 
-fn verdict(
+/*>>build_verdict*/ fn verdict(
     findings: Vec<Finding>,
     searched: Result<(), Exhausted>,
     is_order_partial: bool,
@@ -133,7 +133,7 @@ fn verdict(
     verdict
 }
 
-fn cycles(
+/*>>record_cycle_anomalies*/ fn cycles(
     history: &History,
     dependencies: &mut Dependencies,
     level: Isolation,

@@ -7,7 +7,7 @@ use serde::{Serialize, Serializer};
 use std::fmt;
 
 /// Maximum number of characters of a value shown in a message.
-const SHOWN_MAX: usize = 60;
+/*>>DISPLAY_LENGTH_MAX*/ const SHOWN_MAX: usize = 60;
 
 /// A key, a value or the name of a client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

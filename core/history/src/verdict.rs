@@ -15,8 +15,7 @@ pub use self::Mismatch as Misfit;
 pub struct Verdict {
     /// Whether the history satisfies the model.
     pub holds: Holds,
-    /// An order that explains every response. If there is a mismatch, this is the longest valid
-    /// prefix of an order, on the mismatch's key.
+    /// An order that explains every response; empty if the checker did not search for one. If there is a mismatch, this is the longest valid prefix of an order, which under linearizability covers only the mismatch's key.
     pub order: Vec<Point>,
     /// The operation that no valid order can include.
     pub misfit: Option<Mismatch>,
@@ -34,7 +33,7 @@ pub enum Holds {
     Yes,
     /// The history violates the model.
     No,
-    /// The checker could not decide. [`Verdict::caveat`] gives the reason.
+    /// The checker could not decide. [`Verdict::caveat`] gives the reason, except for eventual consistency.
     Unknown,
 }
 
@@ -53,7 +52,7 @@ pub enum Caveat {
 
 /// The point at which an operation takes effect in an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Point {
+/*>>LinearizationPoint*/ pub struct Point {
     /// The operation's index in the history.
     pub operation: usize,
     /// A time between the operation's call and response, never earlier than the preceding point.
@@ -78,7 +77,7 @@ pub struct Mismatch {
 
 /// A ruled-out explanation in which the mismatched operation gets its value from `source`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Alternative {
+/*>>RuledOutSource*/ pub struct Alternative {
     /// The index of the writing operation, or `None` for the initial value.
     pub source: Option<usize>,
     /// The reason why this source is impossible.
@@ -180,14 +179,14 @@ pub enum Dependency {
     Wr,
     /// The later transaction overwrites what the earlier one read: an anti-dependency.
     Rw,
-    /// Both transactions read. This implies no order, and only identifies two reads that disagree.
+    /// Both transactions read. This implies no order, and only identifies two reads that disagree, or one read with a duplicate item.
     Rr,
 }
 
 impl Finding {
     /// Returns the real-time steps of a cycle. In each pair, the first transaction returned before
     /// the second was called.
-    pub fn real_time(&self) -> Vec<(usize, usize)> {
+    /*>>real_time_edges*/ pub fn real_time(&self) -> Vec<(usize, usize)> {
         let Self::Anomaly {
             anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2,
             edges,
@@ -200,8 +199,7 @@ impl Finding {
         steps.filter(|(earlier, later)| earlier != later).collect()
     }
 
-    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding
-    /// is not about transactions.
+    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding is not a [`Finding::Anomaly`].
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {

@@ -4,10 +4,10 @@
 /// A checker's remaining work budget. One unit is a few nanoseconds of computation, or four bytes
 /// of retained memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Work(pub u64);
+/*>>WorkBudget*/ pub struct Work(pub u64);
 
 /// An error that means that the work budget ran out before the result was known.
-pub(crate) struct Exhausted;
+/*>>BudgetExhausted*/ pub(crate) struct Exhausted;
 
 impl Work {
     /// The default budget: about a second, and at most a few hundred megabytes.

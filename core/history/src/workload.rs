@@ -101,7 +101,7 @@ impl Workload {
     ];
 
     /// Looks up a workload by its name in [`Self::ALL`].
-    pub fn named(name: &str) -> Option<Self> {
+    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, workload)| *workload)
     }
 
@@ -120,7 +120,7 @@ pub struct Options {
     pub consistency_models: Vec<Criterion>,
     /// The minimum fraction of operations that must be `ok`. Maelstrom's `total` availability is 1.
     pub availability: Option<f64>,
-    /// The work budget for each search.
+    /// The work budget for a search. `lin-kv` divides it among its keys by their numbers of operations.
     pub work: Work,
 }
 

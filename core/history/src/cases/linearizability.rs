@@ -10,8 +10,7 @@ use crate::read::verbs::{self, Verb};
 use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
 use serde_json::{Value as Json, json};
 
-/// The work budget for sequential consistency, a few hundredths of a second. It cannot be checked
-/// key by key, and is intractable for many long histories.
+/// The work budget for sequential consistency, a few hundredths of a second. That model cannot be checked key by key, and is intractable for many long histories.
 const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
 
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
@@ -31,7 +30,7 @@ pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
     Ok(json!({"linearizable": holds(&linearizable), "sequential": sequential}))
 }
 
-pub(super) fn holds(verdict: &Verdict) -> Json {
+/*>>verdict_as_json*/ pub(super) fn holds(verdict: &Verdict) -> Json {
     json!((verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes))
 }
 

@@ -8,7 +8,7 @@ use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 const STEPS_MAX: usize = 12;
 
 impl Describer<'_> {
-    pub(super) fn finding(&self, finding: &Finding) -> Vec<String> {
+    /*>>describe_finding*/ pub(super) fn finding(&self, finding: &Finding) -> Vec<String> {
         let name = |operation: &usize| self.name(*operation);
         let line = match finding {
             Finding::ThinAir { read } => {
@@ -128,7 +128,7 @@ impl Describer<'_> {
 
     /// Summarises a cycle that contains real-time edges. Only a cycle with a single data dependency
     /// shows which transactions are at fault.
-    fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
+    /*>>real_time_heading*/ fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
         const CYCLE: &str =
             "no order of these transactions agrees with both the reads and real time";
         let [edge] = edges else { return CYCLE };
@@ -159,7 +159,7 @@ fn format_steps(heading: &str, steps: impl ExactSizeIterator<Item = String>) -> 
     [heading.to_owned()].into_iter().chain(steps).collect()
 }
 
-fn meaning(anomaly: Anomaly) -> &'static str {
+/*>>anomaly_heading*/ fn meaning(anomaly: Anomaly) -> &'static str {
     match anomaly {
         Anomaly::G0 => {
             "G0, dirty write: no order of these transactions explains what became of their writes."

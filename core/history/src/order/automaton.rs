@@ -42,7 +42,7 @@ pub(super) struct Automaton<'h> {
     /// The operations evaluated by the model, each with a cache of its state transitions.
     transitions: Vec<(&'h Operation, BTreeMap<State, Option<State>>)>,
     /// Work that has been done but not yet deducted from the budget.
-    pub(super) unpaid_work: usize,
+    /*>>uncharged_work*/ pub(super) unpaid_work: usize,
 }
 
 impl<'h> Automaton<'h> {
@@ -101,7 +101,7 @@ impl<'h> Automaton<'h> {
         }
     }
 
-    pub(super) fn state(&mut self, value: &Value) -> State {
+    /*>>state_number*/ pub(super) fn state(&mut self, value: &Value) -> State {
         match &self.prefixes {
             Some(prefixes) => prefixes.state(value),
             None => self.intern(self.model.canonical_state(value)),

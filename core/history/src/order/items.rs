@@ -13,10 +13,10 @@ use crate::{Action, History, Value};
 use std::collections::BTreeMap;
 
 /// The index that means "no item". It sorts after every real index.
-pub(super) const NONE: usize = usize::MAX;
+/*>>NO_ITEM*/ pub(super) const NONE: usize = usize::MAX;
 
 #[derive(Clone, Copy)]
-pub(super) struct Item {
+/*>>SearchItem*/ pub(super) struct Item {
     /// The operation's index in the history.
     pub(super) operation: usize,
     /// The index of the operation's key in `Items::states`.
@@ -38,7 +38,7 @@ pub(super) struct Item {
     pub(super) earlier_duplicate: usize,
 }
 
-pub(super) struct Items {
+/*>>SearchItems*/ pub(super) struct Items {
     /// The completed operations in response order, followed by the others in call order.
     pub(super) all: Vec<Item>,
     pub(super) answered_count: usize,

@@ -32,7 +32,7 @@ pub(super) struct KeySearch<'h> {
     /// Whether the first turn ended without a result.
     is_hard: bool,
     /// The index in the history of an operation that no order gets past.
-    pub(super) blocker: Option<usize>,
+    /*>>blocking_operation*/ pub(super) blocker: Option<usize>,
 }
 
 impl<'h> KeySearch<'h> {

@@ -12,7 +12,7 @@ use std::borrow::Cow;
 pub(super) type State = u32;
 
 /// The state of a string or list that no read returns, whatever is appended to it.
-pub(super) const UNREAD: State = State::MAX;
+/*>>NEVER_READ_STATE*/ pub(super) const UNREAD: State = State::MAX;
 
 pub(super) struct Prefixes<'h> {
     holds_lists: bool,

@@ -7,7 +7,7 @@
 //! 1. A version with waiting readers is not overwritten, unless it can be written again.
 //! 2. A version is not written for the last time while another write of its key has to come before
 //!    one of its reads.
-//! 3. A transaction that neither writes nor overwrites a version with waiting readers is added to
+//! 3. A completed transaction that neither writes nor overwrites a version with waiting readers is added to
 //!    the order at once.
 //! 4. Search positions that differ only in versions without waiting readers are treated as equal.
 //!
@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the operations at `indices` in an order that explains their reads. Returns `None` if
 /// there is no such order, the budget runs out, or there are appends.
-pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Option<Vec<usize>> {
+/*>>find_serial_order*/ pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Option<Vec<usize>> {
     let mut search = Search::new(history, indices)?;
     // Each move is an item, with the length of the path that it continues.
     let mut visited = VisitedSet::default();
@@ -224,7 +224,7 @@ impl Search {
         reads.iter().all(|read| self.current(*read) == *read) && writes.iter().all(is_allowed)
     }
 
-    fn is_awaited(&self, item: usize) -> bool {
+    /*>>has_waiting_readers*/ fn is_awaited(&self, item: usize) -> bool {
         self.transactions[item].writes.iter().any(|write| self.versions[*write].readers > 0)
     }
 
@@ -308,6 +308,7 @@ impl Search {
     /// waiting readers (rule 4).
     fn key_hash(&self, version: usize) -> PositionHash {
         let current = self.current(version);
-        if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }
+        // Bit 32 keeps the hashes of versions apart from those of items.
+if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }
     }
 }

@@ -283,7 +283,7 @@ impl<'h> Search<'h> {
         before
     }
 
-    fn note_progress(&mut self, front: usize) {
+    /*>>record_progress*/ fn note_progress(&mut self, front: usize) {
         let progress =
             Some(if self.constraints == OrderConstraints::RealTime { front } else { self.placed });
         let furthest = &mut self.furthest;

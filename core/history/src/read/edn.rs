@@ -14,7 +14,7 @@ pub(super) struct Reader<'t> {
 }
 
 /// Returns whether `text` begins with a map or a list of maps.
-pub(super) fn has_maps(text: &str) -> bool {
+/*>>starts_with_map*/ pub(super) fn has_maps(text: &str) -> bool {
     let mut reader = Reader::new(text, Place::default());
     let closer = reader.open_list();
     reader.skip_blanks();
@@ -215,7 +215,7 @@ impl<'t> Reader<'t> {
     }
 }
 
-pub(super) fn atom(word: &str) -> Value {
+/*>>parse_atom*/ pub(super) fn atom(word: &str) -> Value {
     match word {
         "nil" | "null" => Value::Nil,
         "true" => Value::Flag(true),

@@ -17,12 +17,12 @@ pub(crate) struct Call {
 pub(crate) struct HistoryBuilder {
     clients: NameInterner,
     /// The index of each client's pending operation.
-    open: Vec<Option<usize>>,
+    /*>>pending*/ open: Vec<Option<usize>>,
     operations: Vec<Operation>,
 }
 
 impl HistoryBuilder {
-    pub(crate) fn call(&mut self, client: &Value, call: Call, time: i64) -> Result<(), String> {
+    /*>>add_call*/ pub(crate) fn call(&mut self, client: &Value, call: Call, time: i64) -> Result<(), String> {
         let Call { verb: (verb, name), key, argument, position } = call;
         let action = verb.action(argument)?;
         let client = self.client_index(client);
@@ -41,14 +41,14 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    pub(crate) fn open_call(&mut self, client: &Value) -> Option<&Operation> {
+    /*>>pending_call*/ pub(crate) fn open_call(&mut self, client: &Value) -> Option<&Operation> {
         let client = self.client_index(client);
         self.operations.get(self.open[client]?)
     }
 
     /// Completes the pending call of `client`. A transaction's response repeats the transaction
     /// with the values that its reads returned.
-    pub(crate) fn answer(
+    /*>>add_response*/ pub(crate) fn answer(
         &mut self,
         client: &Value,
         mut outcome: Outcome,

@@ -1,9 +1,7 @@
 //! Jepsen's events, as maps or as lines of its log. Elle's histories and porcupine's key-value logs
 //! are such maps.
 //!
-//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may
-//! have. As in Knossos, the order of events in the file defines time. `:time` is used only if it
-//! agrees with that order, because threads take the timestamp before they write.
+//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may have. As in Knossos, the order of events in the file defines time. `:time` is used only if every event has one and it strictly increases in that order, because threads take the timestamp before they write.
 
 use super::edn::{Reader, atom};
 use super::events::{Call, HistoryBuilder};
@@ -11,7 +9,7 @@ use super::verbs::{self, Verb};
 use super::{START, with_operations};
 use crate::{Error, History, Model, Outcome, Place, Value};
 
-/// `:time` counts nanoseconds, and is shown in milliseconds.
+/// The decimal places with which `:time`, which counts nanoseconds, is shown in milliseconds.
 const DECIMALS: u32 = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -100,7 +98,7 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
 
 /// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function
 /// and the remainder.
-fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
+/*>>split_log_line*/ fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
     const BLANKS: [char; 2] = [' ', '\t'];
     line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(
         |(colon, _)| {
@@ -174,8 +172,8 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
         let position = event.position;
         let time = event.time.filter(|_| has_times).unwrap_or(number as i64);
         // An operation that was never called and did not succeed carries no information.
-        let needs_call =
-            matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
+        let (verb, _) = event.verb;
+let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && verb != Verb::Transaction;
         if needs_call && builder.open_call(&event.process).is_none() {
             left_out.push(position.line);
             continue;
@@ -188,13 +186,13 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
     })
 }
 
-fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), String> {
+fn add(builder: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), String> {
     let Event { process, kind, verb: (verb, name), key, value, position, .. } = event;
     let call = |argument| Call { verb: (verb, name), key, argument, position };
     if kind == Kind::Invoke {
-        return events.call(&process, call(value), time);
+        return builder.call(&process, call(value), time);
     }
-    match events.open_call(&process) {
+    match builder.open_call(&process) {
         Some(open) if open.name != name => {
             return Err(format!(
                 "expected the answer to the {} of line {}, not to a {name}",
@@ -202,7 +200,7 @@ fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), Strin
             ));
         }
         // Cycle detection needs no times, so histories for Elle often omit the calls.
-        None if verb == Verb::Transaction => events.call(&process, call(value.clone()), time)?,
+        None if verb == Verb::Transaction => builder.call(&process, call(value.clone()), time)?,
         Some(_) | None => {}
     }
     // Other answers only repeat the argument.
@@ -212,7 +210,7 @@ fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), Strin
         Kind::Fail => Outcome::Failed,
         Kind::Info | Kind::Invoke => Outcome::Unknown,
     };
-    events.answer(&process, outcome, time)
+    builder.answer(&process, outcome, time)
 }
 
 /// Splits `[key, value]` pairs, with which Jepsen tests many independent registers at once. They

@@ -141,7 +141,7 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
 }
 
 /// Drops a leading row of units and a trailing row of totals, which have no operation.
-fn without_remarks<'r>(
+/*>>without_units_and_totals*/ fn without_remarks<'r>(
     mut rows: &'r [Vec<Cell>],
     Columns { indices, .. }: &Columns,
 ) -> &'r [Vec<Cell>] {
@@ -166,14 +166,14 @@ fn without_remarks<'r>(
 }
 
 /// Settings for parsing rows, inferred from the whole table.
-struct Style {
+/*>>RowFormat*/ struct Style {
     decimals: usize,
     /// Whether the table has appends. Values are then strings, so that appending `1` and `2` gives
     /// `12`.
     has_appends: bool,
     /// Whether the object is a collection rather than a counter or register. Reads then return a
     /// list, whose brackets are optional.
-    has_items: bool,
+    /*>>is_collection*/ has_items: bool,
 }
 
 struct Row {
@@ -267,7 +267,7 @@ impl Row {
 
     fn value(&self, style: &Style) -> Result<Value, Error> {
         let text = &self.value.text;
-        let verb = self.verb.0;
+        let (verb, verb_name) = self.verb;
         let single = |text: &str| match scalar(text) {
             Value::Int(_) | Value::Flag(_) if style.has_appends => text.into(),
             value => value,
@@ -281,7 +281,7 @@ impl Row {
             .filter(|item| !item.is_empty())
             .map(single);
         let is_list = verb == Verb::Cas
-            || ((verb == Verb::Read || self.verb.1 == "drain")
+            || ((verb == Verb::Read || verb_name == "drain")
                 && style.has_items
                 && single(text) != Value::Nil);
         Ok(if is_list { Value::List(items.collect()) } else { single(text) })

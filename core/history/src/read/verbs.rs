@@ -38,7 +38,7 @@ const VERB_NAMES: &[(Verb, &[&str])] = &[
 
 /// Looks up an operation name case-insensitively. Returns its verb and its spelling in
 /// `VERB_NAMES`.
-pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
+/*>>parse_verb*/ pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
     let mut all =
         VERB_NAMES.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
     all.find(|(_, name)| name.eq_ignore_ascii_case(word)).ok_or_else(|| {
@@ -81,7 +81,7 @@ impl Verb {
     }
 }
 
-pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
+/*>>parse_accesses*/ pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
     let error = |found: &Value| {
         format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}")
     };

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 /// A value with its writer's timestamp. The later timestamp wins, and ties go to the greater value,
 /// as in Cassandra.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Stamped {
+/*>>TimestampedValue*/ pub struct Stamped {
     /// The time on the writer's clock.
     pub timestamp: i64,
     /// The written value.

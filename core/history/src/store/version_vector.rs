@@ -31,7 +31,7 @@ impl Clock {
 
 /// The rule that decides when a new write supersedes a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rule {
+/*>>SupersedeRule*/ pub enum Rule {
     /// A version is superseded if the new write's clock covers its clock.
     Plain,
     /// A version is superseded if the context that the new writer had read covers its dot.

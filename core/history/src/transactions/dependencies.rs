@@ -15,7 +15,7 @@ pub(super) struct Dependencies {
     /// The first example of each anomaly.
     pub(super) anomalies: BTreeMap<Anomaly, Vec<Edge>>,
     /// The first read of a value that was never written.
-    pub(super) thin_air: Option<Finding>,
+    /*>>thin_air_read*/ pub(super) thin_air: Option<Finding>,
 }
 
 /// One read of a committed transaction.
@@ -62,7 +62,8 @@ impl Dependencies {
             let mut own_writes: BTreeMap<&Value, (Vec<&Value>, usize)> = BTreeMap::new();
             for access in operation.accesses() {
                 if let Access::Write(name, value) | Access::Append(name, value) = access {
-                    own_writes.entry(name).or_default().0.push(value);
+                    let (written_values, _) = own_writes.entry(name).or_default();
+written_values.push(value);
                 }
             }
             for access in operation.accesses() {
@@ -109,7 +110,7 @@ impl Dependencies {
             .collect()
     }
 
-    fn check_shape(&mut self, read: &Read) {
+    /*>>check_read_contents*/ fn check_shape(&mut self, read: &Read) {
         let Read { reader, name, key, seen, .. } = *read;
         let (before, after) = read.own_writes.split_at(read.written_count);
         let expected_suffix =
@@ -171,7 +172,7 @@ impl Dependencies {
         Ok(())
     }
 
-    fn check_update<'h>(
+    /*>>check_lost_update*/ fn check_update<'h>(
         &mut self,
         read: &Read<'_, 'h>,
         updaters: &mut BTreeMap<(&'h Value, Option<&'h Value>), usize>,
@@ -202,7 +203,7 @@ impl Dependencies {
 
     /// Detects a fuzzy read: two versions of a register in one transaction. Whichever version is
     /// later, the transaction both read it and missed it, so their order need not be known.
-    fn check_repeat<'h>(
+    /*>>check_fuzzy_read*/ fn check_repeat<'h>(
         &mut self,
         read: &Read<'_, 'h>,
         first_reads: &mut BTreeMap<&'h Value, &'h Value>,

@@ -35,7 +35,7 @@ pub(super) struct Write {
     pub(super) writer: usize,
     /// Whether this is its transaction's last write of the key.
     pub(super) is_final: bool,
-    /// The write's position in the version order, if that order is fully known.
+    /// The write's position in the caller's version order or in a list's longest read; `None` if it is in neither.
     pub(super) rank: Option<usize>,
 }
 
@@ -75,7 +75,7 @@ impl<'h> Versions<'h> {
     /// Adds the version order that real time implies under strict serializability: a register's
     /// version precedes those whose writers were called after its writer returned. Only the
     /// successor that completed first is recorded, because real time leads on from there.
-    pub(super) fn follow_real_time(&mut self, history: &History) {
+    /*>>add_real_time_order*/ pub(super) fn follow_real_time(&mut self, history: &History) {
         for key in self.keys.values_mut().filter(|key| !key.is_list) {
             let operation = |write: &Write| &history.operations[write.writer];
             let mut versions: Vec<_> = key.unranked(&self.committed).collect();
@@ -98,7 +98,7 @@ impl<'h> Versions<'h> {
         }
     }
 
-    fn note_writes(&mut self, history: &'h History) -> Result<(), Error> {
+    /*>>record_writes*/ fn note_writes(&mut self, history: &'h History) -> Result<(), Error> {
         for (writer, operation) in history.operations.iter().enumerate() {
             let error = |message| Err(operation.place.error(message));
             let Action::Transaction(accesses) = &operation.action else {
@@ -135,7 +135,7 @@ impl<'h> Versions<'h> {
         Ok(())
     }
 
-    fn note_reads(&mut self, history: &'h History) {
+    /*>>record_reads*/ fn note_reads(&mut self, history: &'h History) {
         for (reader, operation) in history
             .operations
             .iter()

@@ -8,14 +8,14 @@ use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
 /// Maximum number of characters of a node's data shown in a message.
-const SHOWN_MAX: usize = 60;
+/*>>DISPLAY_LENGTH_MAX*/ const SHOWN_MAX: usize = 60;
 
 /// An operation of a client.
 #[derive(Clone, Copy)]
 pub(super) struct Call<'h> {
     pub(super) invoke: &'h Entry,
     /// The completion entry, or the invocation again if the history ends first.
-    pub(super) end: &'h Entry,
+    /*>>completion*/ pub(super) end: &'h Entry,
     /// The index of `invoke` in the history. Events are ordered by index, because many can share an
     /// instant of virtual time.
     pub(super) invoke_index: usize,
@@ -24,7 +24,7 @@ pub(super) struct Call<'h> {
 
 /// Returns the indices of the invocation and the completion of each client operation, in invocation
 /// order.
-pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
+/*>>operation_entry_indices*/ pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     let mut operations = Vec::new();
     let mut open = BTreeMap::new();
     for (index, entry) in
@@ -34,7 +34,8 @@ pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
             open.insert(entry.process, operations.len());
             operations.push((index, None));
         } else if let Some(operation_index) = open.remove(&entry.process) {
-            operations[operation_index].1 = Some(index);
+            let (_, completion_index) = &mut operations[operation_index];
+*completion_index = Some(index);
         }
     }
     operations
@@ -101,7 +102,7 @@ impl<'h> Call<'h> {
 
     /// Converts the call to an operation for the crate's general checkers. Its source position is
     /// its line in `history.edn`.
-    pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
+    /*>>to_operation*/ pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
         let called = self.invoke_index as i64;
         let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
         let position = Place { line: self.invoke_index + 1, column: 1 };
@@ -120,7 +121,7 @@ impl<'h> Call<'h> {
 
 /// Builds a history for the general checkers, in which each process is a client named after its
 /// node.
-pub(super) fn history<'c>(
+/*>>build_history*/ pub(super) fn history<'c>(
     model: Model,
     pairs: impl IntoIterator<Item = (&'c Call<'c>, Operation)>,
 ) -> History {
@@ -184,7 +185,7 @@ pub(super) fn canonical_value(json: &Json) -> Value {
 }
 
 /// Returns the items of an array, or an empty slice for any other value.
-pub(super) fn items(json: &Json) -> &[Json] {
+/*>>array_items*/ pub(super) fn items(json: &Json) -> &[Json] {
     json.as_array().map_or(&[], Vec::as_slice)
 }
 

@@ -55,8 +55,8 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
 fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckResult) {
     let is_acceptable = |value| {
         ranges
-            .get(ranges.partition_point(|range| range.1 < value))
-            .is_some_and(|range| range.0 <= value)
+            .get(ranges.partition_point(|&(_, high)| high < value))
+            .is_some_and(|&(low, _)| low <= value)
     };
     let finding = |(call, value): &(&Call, i128)| {
         let sentence = format!(
@@ -111,7 +111,8 @@ fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhaust
 fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Finding> {
     let mut bounds = vec![(0, 0)];
     for (index, &(_, delta)) in adds.iter().enumerate() {
-        bounds.push((bounds[index].0 + delta.min(0), bounds[index].1 + delta.max(0)));
+        let (low, high) = bounds[index];
+bounds.push((low + delta.min(0), high + delta.max(0)));
     }
     reads.iter().find_map(|(read, value)| {
         let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoke_index < read.end_index)];

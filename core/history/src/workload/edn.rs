@@ -72,7 +72,7 @@ impl fmt::Display for Edn {
 }
 
 /// A JSON value to display as EDN, with its nesting depth.
-pub(super) struct Data<'j>(pub(super) &'j Json, pub(super) usize);
+/*>>JsonAsEdn*/ pub(super) struct Data<'j>(pub(super) &'j Json, pub(super) usize);
 
 impl fmt::Display for Data<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,5 +1,4 @@
-//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse
-//! the first two.
+//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse the first two if it knows the workload's operations, as for `lin-kv` and transactions.
 
 use super::edn::Data;
 use super::{Edn, Entry, Failure, Process};

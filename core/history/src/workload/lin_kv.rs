@@ -35,7 +35,8 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
     for register in registers.values() {
         let budget = Work(work.0 / calls.len() as u64 * register.len() as u64);
         let (holds, result) = check_register(register, budget, &mut check_result);
-        let key = Edn::from(register[0].0.invoke.value[0].clone());
+        let (first_call, _) = &register[0];
+let key = Edn::from(first_call.invoke.value[0].clone());
         failures.extend((holds == Holds::No).then(|| key.clone()));
         results.push((key, result));
     }
@@ -46,14 +47,15 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
 
 /// Checks one key. Returns the verdict under Maelstrom's rules, and the key's result map.
 fn check_register(register: &Register, work: Work, check_result: &mut CheckResult) -> (Holds, Edn) {
-    let strict = judge(register, work).1;
+    let (_, strict) = judge(register, work);
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
     }
     let lenient: Register =
         register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
     let (history, verdict) = judge(&lenient, work);
-    let key = format_json(&register[0].0.invoke.value[0]);
+    let (first_call, _) = &register[0];
+let key = format_json(&first_call.invoke.value[0]);
     for (rules, register, verdict) in
         [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)]
     {

@@ -49,7 +49,7 @@ pub struct Finding {
 /// A value of `broadcast` or `g-set` that a node lacks in the end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Missing {
+/*>>MissingValue*/ pub struct Missing {
     /// The node whose read lacks the value.
     pub node: String,
     /// The missing value.
@@ -111,8 +111,9 @@ impl Report {
 
     /// Combines the results of the checkers. The first must be the workload's.
     pub(super) fn from_parts(parts: [(&'static str, CheckResult); 3]) -> Self {
-        let summary = parts[0].1.summary.clone();
-        let stable_latencies = parts[0].1.stable_latencies;
+        let (_, workload_result) = &parts[0];
+let summary = workload_result.summary.clone();
+        let stable_latencies = workload_result.stable_latencies;
         let mut findings: Vec<_> =
             parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
         findings.sort_by_key(|finding| (finding.holds != Holds::No, finding.rules));
@@ -142,7 +143,7 @@ impl Finding {
         Self { holds: Holds::Unknown, ..self }
     }
 
-    pub(super) fn example(&self) -> Edn {
+    /*>>to_edn*/ pub(super) fn example(&self) -> Edn {
         Edn::map([
             ("explanation", self.sentence.as_str().into()),
             ("indexes", self.entries.clone().into()),
@@ -192,11 +193,11 @@ impl CheckResult {
     }
 }
 
-pub(super) fn validity(holds: Holds) -> Edn {
+/*>>verdict_as_edn*/ pub(super) fn validity(holds: Holds) -> Edn {
     if holds == Holds::Unknown { Edn::keyword("unknown") } else { (holds == Holds::Yes).into() }
 }
 
-fn worst(findings: &[Finding], rules: Rules) -> Holds {
+/*>>worst_verdict*/ fn worst(findings: &[Finding], rules: Rules) -> Holds {
     let has =
         |holds| findings.iter().any(|finding| finding.rules <= rules && finding.holds == holds);
     [Holds::No, Holds::Unknown].into_iter().find(|&holds| has(holds)).unwrap_or(Holds::Yes)

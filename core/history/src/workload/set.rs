@@ -150,11 +150,10 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
                 });
                 continue;
             };
-            seen[index] = (
-                read.invoke_index,
-                if seen[index].0 == read.invoke_index { seen[index].1 + 1 } else { 1 },
-            );
-            elements[index].on_present(read, seen[index].1, result);
+            let (last_read, earlier_copies) = seen[index];
+let copies = if last_read == read.invoke_index { earlier_copies + 1 } else { 1 };
+seen[index] = (read.invoke_index, copies);
+elements[index].on_present(read, copies, result);
         }
         let is_absent = |index: &usize| seen[*index].0 != read.invoke_index;
         for index in never_absent.range(..added).copied().filter(is_absent).collect::<Vec<_>>() {

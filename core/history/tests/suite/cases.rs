@@ -116,7 +116,7 @@ fn an_error_has_its_path() {
 }
 
 /// Returns the JSON pointers of `value` and of everything nested in it, except `then` fields.
-fn parts(value: &Value, pointer: &str) -> Vec<String> {
+/*>>json_pointers*/ fn parts(value: &Value, pointer: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
         Value::Array(items) => {
             items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect()

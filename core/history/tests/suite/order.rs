@@ -86,7 +86,7 @@ fn assert_is_an_order(history: &History, before: Before, verdict: &Verdict) {
     );
 }
 
-fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
+/*>>random_action*/ fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
     let flag = Value::Flag(rng.below(3) > 0);
     let text = Value::from(["a", "b", "", "ab", "ba", "aa"][rng.below(6)]);
     let ch = Value::from(["a", "b", "c"][rng.below(3)]);
@@ -117,7 +117,7 @@ fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
     }
 }
 
-fn random(rng: &mut Rng, model: Model) -> History {
+/*>>random_history*/ fn random(rng: &mut Rng, model: Model) -> History {
     let mut idle_at = [0; 4];
     let keys = if model == Model::Transactions { 1 } else { 1 + rng.below(3) / 2 };
     let unanswered = 1 + rng.below(4);
@@ -225,8 +225,7 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
 
 #[test]
 fn many_lost_answers_do_not_hide_a_late_violation() {
-    // The lost writes explain the reads in countless ways; the last read needs a compare-and-set
-    // that cannot succeed.
+    // The unanswered writes explain the reads in countless ways; the last read needs a compare-and-set that cannot succeed.
     let mut operations = Vec::new();
     let mut add = |action, answer: Option<i64>| {
         let time = 2 * operations.len() as i64;
@@ -271,7 +270,7 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
 
 /// Generates a history of a correct store, in which each operation takes effect atomically between
 /// its call and response.
-fn recorded(clients: usize, keys: usize, count: usize) -> History {
+/*>>correct_store_history*/ fn recorded(clients: usize, keys: usize, count: usize) -> History {
     let mut rng = Rng(3);
     let mut idle_at = vec![0; clients];
     let mut states = vec![String::new(); keys];

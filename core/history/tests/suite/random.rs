@@ -11,7 +11,7 @@ impl Rng {
         (self.0 >> 33) as usize % bound
     }
 
-    pub fn int(&mut self, bound: usize) -> Value {
+    /*>>int_value_below*/ pub fn int(&mut self, bound: usize) -> Value {
         Value::Int(self.below(bound) as i64)
     }
 
@@ -21,7 +21,7 @@ impl Rng {
 }
 
 /// Creates a successful operation at time 0.
-pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
+/*>>ok_operation*/ pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
     let outcome = Outcome::Ok(answer);
     let position = Place::default();
     Operation {
@@ -85,7 +85,7 @@ impl VerdictCounts {
         }
     }
 
-    pub fn has_both(&self, min: usize) -> bool {
+    /*>>has_at_least_of_each*/ pub fn has_both(&self, min: usize) -> bool {
         self.violated >= min && self.satisfied >= min
     }
 }

@@ -191,7 +191,7 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
     assert!(judged > 500, "{judged}");
 }
 
-fn described(text: &str) -> String {
+/*>>verdict_headline*/ fn described(text: &str) -> String {
     let history = read(text).expect("the text is a history");
     let question = Question::about(&history);
     describe(&history, question.consistency, &judge(&history, &question).expect("it can be judged"))

@@ -10,7 +10,7 @@ const KEYS: usize = 8;
 
 /// Generates a history. At each step a random client calls, has its transaction executed, or
 /// receives its response; 1 in 50 responses is lost. Written values repeat after `values` writes.
-fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
+/*>>serial_store_history*/ fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
     let mut store = vec![Value::Nil; KEYS];
     let mut operations = Vec::new();
     let mut writes = 0;

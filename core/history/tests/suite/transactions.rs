@@ -9,12 +9,12 @@ use switchyard_history::{
     judge, order, read,
 };
 
-const COUNT: usize = 4;
+/*>>TRANSACTION_COUNT*/ const COUNT: usize = 4;
 
 /// Generates transactions that each read some of two lists and then append their number to some.
 /// Returns the history and each list's order of writers. A read returns a prefix of that order, and
 /// a final transaction reads both lists in full.
-fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
+/*>>random_history*/ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
     let mut versions =
         [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
     rng.shuffle(&mut versions[0]);
@@ -183,14 +183,14 @@ fn cycles_with_real_time_agree_with_the_search() {
 
 /// Builds a history of transactions without process IDs, each of which completes before the next is
 /// called.
-fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
+/*>>serial_history*/ fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
     let events =
         |steps| format!("{{:type :invoke :value [{steps}]}}\n{{:type :ok :value [{steps}]}}\n");
     read(&transactions.into_iter().map(events).collect::<String>())
         .expect("the events are a history")
 }
 
-fn judged(history: &History, name: &str) -> Verdict {
+/*>>verdict_under*/ fn judged(history: &History, name: &str) -> Verdict {
     judge(
         history,
         &Question {

@@ -9,12 +9,12 @@ use switchyard_history::{
 };
 
 /// Generates random reads and writes of two keys. A write's value is its index in the history.
-fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
+/*>>random_history*/ fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
     let plan: Vec<_> =
         (0..count).map(|_| (rng.below(clients), rng.int(2), rng.below(2) == 0)).collect();
     let generate = |(index, (client, key, writes)): (usize, &(usize, Value, bool))| {
         let sources: Vec<_> =
-            (0..count).filter(|&other| plan[other].2 && plan[other].1 == *key).collect();
+            (0..count).filter(|&other| { let (_, other_key, other_writes) = &plan[other]; *other_writes && other_key == key }).collect();
         let read = sources
             .get(rng.below(sources.len() + 1))
             .map_or(Value::Nil, |source| Value::Int(*source as i64));

@@ -22,7 +22,7 @@ use switchyard_history::workload::{
     Entry, Failure, Kind, Options, Process, Report, Rules, Workload, check,
 };
 
-fn history(script: &'static str) -> Vec<Entry> {
+/*>>history_from_script*/ fn history(script: &'static str) -> Vec<Entry> {
     let mut history = Vec::<Entry>::new();
     let mut is_final = false;
     let json = |text: &str| serde_json::from_str::<Json>(text).unwrap();
@@ -59,7 +59,7 @@ fn history(script: &'static str) -> Vec<Entry> {
     history
 }
 
-fn report(workload: Workload, script: &'static str) -> Report {
+/*>>check_script*/ fn report(workload: Workload, script: &'static str) -> Report {
     check(workload, &history(script), &Options::default())
 }
 
@@ -82,12 +82,12 @@ fn assert_findings(workload: Workload, cases: &[(&'static str, &str)]) {
     let mismatches: Vec<_> = found
         .iter()
         .zip(cases)
-        .filter(|(found, case)| found.1 != case.1)
-        .map(|pair| pair.0)
+        .filter(|((_, actual), (_, expected))| actual.as_str() != *expected)
+        .map(|(mismatch, _)| mismatch)
         .collect();
     assert!(mismatches.is_empty(), "{mismatches:#?}");
 }
 
-fn sentence(workload: Workload, script: &'static str) -> String {
+/*>>first_finding_sentence*/ fn sentence(workload: Workload, script: &'static str) -> String {
     report(workload, script).reason(Rules::Strict).unwrap().sentence.clone()
 }

@@ -8,7 +8,7 @@
 use super::cells::Cell;
 use crate::{Error, Value};
 
-const DAY: i64 = 86_400;
+/*>>SECONDS_PER_DAY*/ const DAY: i64 = 86_400;
 /// Units, and the power of 10 that each is in seconds.
 const UNITS: [(&str, i32); 6] =
     [("ns", -9), ("us", -6), ("µs", -6), ("μs", -6), ("ms", -3), ("s", 0)];
@@ -58,7 +58,7 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
         }
         cell.text = text;
     }
-    // Clock times that are all in the late evening or early morning are assumed to cross midnight.
+    // Clock times that are all after 18:00 or before 06:00 are assumed to cross midnight if the first of them is in the evening.
     let hours = |range: std::ops::Range<i64>| {
         instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count()
     };
@@ -103,7 +103,7 @@ fn is_grouped_by(text: &str, separator: char) -> bool {
 
 /// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only
 /// if a time such as `1,200.5` proves its role.
-fn ungroup(cells: &mut [&mut Cell]) {
+/*>>remove_thousands_separators*/ fn ungroup(cells: &mut [&mut Cell]) {
     for separator in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
         let proves = |cell: &&mut Cell| {
             is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1
@@ -208,5 +208,6 @@ fn parse_date(text: &str) -> Option<i64> {
     };
     // Start the year in March, so that the leap day is its last day.
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    Some(year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469)
+    // This is Hinnant's `days_from_civil`: five months from March on have 153 days, and 1970-01-01 is day 719,469.
+Some(year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469)
 }

@@ -53,7 +53,8 @@ fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
             let offset = if is_acknowledged { Some(value[0][2][0].as_i64()?) } else { None };
             Step::Send { key: key.as_str()?, message, offset }
         }
-        ("poll", _) => Step::Poll(polled(&value[0][1])?),
+        // A completed poll has the value `[["poll", {key: records}]]`.
+("poll", _) => Step::Poll(polled(&value[0][1])?),
         ("assign", Json::Object(offsets)) => {
             let offset =
                 |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };

@@ -15,7 +15,7 @@ const READS_MAX: usize = 16;
 
 /// Finds two transactions whose writes interleave. `calls[i]` must be the call of
 /// `history.operations[i]`.
-pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
+/*>>find_dirty_write*/ pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
     let committed = || {
         history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
     };

@@ -7,7 +7,7 @@ use switchyard_history::workload::{Options, check};
 
 /// Returns the names of the findings at each level, from read uncommitted to strict
 /// serializability.
-fn levels(workload: Workload, script: &'static str) -> [String; 5] {
+/*>>findings_by_isolation_level*/ fn levels(workload: Workload, script: &'static str) -> [String; 5] {
     Options::CONSISTENCY_MODELS.map(|name| {
         let mut options = Options::default();
         options.consistency_models = vec![Options::consistency_model(name).unwrap()];
