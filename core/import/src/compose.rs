@@ -185,8 +185,7 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     Ok(services)
 }
 
-/// Adds a default health check, assumed to come from the image, to each service that has none
-/// although another service waits for it to become healthy.
+/// Adds a default health check, assumed to come from the image, to each service that has none although another service waits for it to become healthy. A wait for a `provider` becomes a wait for its start instead, and a disabled health check is an error.
 fn add_health_checks(
     services: &mut [Service],
     pairs: &[&Pair],
@@ -198,8 +197,8 @@ fn add_health_checks(
             .spec
             .depends_on
             .iter()
-            .filter(|dependency| *dependency.1 == Condition::Healthy);
-        let awaited: Vec<String> = awaited.map(|dependency| dependency.0.clone()).collect();
+            .filter(|(_, condition)| **condition == Condition::Healthy);
+        let awaited: Vec<String> = awaited.map(|(name, _)| name.clone()).collect();
         for name in awaited {
             let Some(other) = services.iter().position(|other| other.spec.name == name) else {
                 continue;

@@ -49,8 +49,7 @@ struct Reader<'r, 'b> {
 }
 
 impl Reader<'_, '_> {
-    /// Adds a dependency on the service `name`. An undefined service is an error, unless it may be
-    /// in a file that was not read; then it is skipped with a note.
+    /// Adds a dependency on the service `name`. An undefined service is an error, unless an included file is missing or the dependency comes from another file than the service; then it is skipped with a note.
     fn add(&mut self, mark: Mark, name: &str, condition: Condition) -> Result<(), ReadError> {
         if self.names.contains(name) {
             self.dependencies.conditions.insert(name.to_owned(), condition);
@@ -105,9 +104,8 @@ impl Reader<'_, '_> {
         Ok(())
     }
 
-    /// Adds implicit dependencies on the services whose network, volumes or processes this service
-    /// shares.
-    fn add_shared(&mut self) -> Result<(), ReadError> {
+    /// Adds implicit dependencies on the services that this service links to, or whose network, volumes or processes it shares.
+    /*>>add_implicit*/ fn add_shared(&mut self) -> Result<(), ReadError> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
             // A link has the form `service` or `service:alias`.

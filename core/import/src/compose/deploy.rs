@@ -32,7 +32,7 @@ const MODES: [(&str, Mode); 4] = [
     ("global-job", Mode::GlobalJob),
 ];
 
-pub(super) fn deploy(
+/*>>read_deploy*/ pub(super) fn deploy(
     node: &Node,
     spec: &mut ServiceSpec,
     ignored: &mut Ignored,
@@ -89,7 +89,7 @@ pub(super) fn replica_count(node: &Node) -> Result<u16, ReadError> {
 }
 
 /// Parses a number of CPUs, given as a number or a string.
-pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
+/*>>parse_cpus*/ pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
     let parsed =
         text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
     parsed.ok_or_else(|| unexpected(node, "a number of processors from 0 up, such as 0.5"))
@@ -122,7 +122,7 @@ fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
 }
 
 /// Adds `expression` to the required node affinity of the service.
-pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
+/*>>require_node_label*/ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
     let required = &mut spec.affinity.node.required;
     match required.first_mut() {
         Some(term) if !term.contains(&expression) => term.push(expression),
@@ -131,8 +131,7 @@ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
     }
 }
 
-/// Caps each resource request at its limit. A missing request becomes 0, because in Docker a limit
-/// reserves nothing. A limit of 0 means unlimited.
+/// Caps each resource request at its limit. A missing request becomes 0 if there is a limit, because in Docker a limit reserves nothing. A limit of 0 means unlimited and is removed.
 pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     let limits = &mut spec.limits;
     let requests = &mut spec.requests;
@@ -148,7 +147,7 @@ pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
 
 /// Returns Docker's default update strategy: replace one container at a time, stopping the old one
 /// first.
-pub(super) fn one_by_one() -> UpdateStrategy {
+/*>>default_update_strategy*/ pub(super) fn one_by_one() -> UpdateStrategy {
     UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) }
 }
 

@@ -5,7 +5,7 @@
 
 /// A variable of a `.env` file.
 #[derive(Debug, PartialEq)]
-pub(super) struct Line<'t> {
+/*>>EnvVariable*/ pub(super) struct Line<'t> {
     pub name: &'t str,
     pub value: String,
     /// Whether the value is exempt from variable interpolation.
@@ -13,7 +13,7 @@ pub(super) struct Line<'t> {
 }
 
 /// Parses a `.env` file. Returns its variables and the number of the first invalid line, if any.
-pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
+/*>>parse_env_file*/ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
     let mut lines = Vec::new();
     let mut first_invalid = None;
     let mut rest = text;
@@ -37,6 +37,7 @@ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
             continue;
         }
         let Some(value) = value else { continue };
+        // `start` is the byte offset in `text` just after the opening quote, if there is one.
         let start = value.as_ptr() as usize - text.as_ptr() as usize + 1;
         let quote = value.chars().next().filter(|first| "'\"".contains(*first));
         match quote.and_then(|quote| Some((quote, quoted(&text[start..], quote)?))) {

@@ -38,7 +38,7 @@ impl<'b> Files<'b> {
 
     /// Returns the text of the file at `path`, relative to the root file, or `None` if it is not
     /// available.
-    pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
+    /*>>load_text*/ pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
         let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
         let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else {
             return Ok(None);
@@ -54,8 +54,8 @@ impl<'b> Files<'b> {
         Ok(Some(decoded.into_owned()))
     }
 
-    /// Loads a YAML file like `text`, and applies `repair_yaml` as for the root file.
-    pub fn yaml(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
+    /// Loads a YAML file, if it is available, and applies `repair_yaml` as for the root file.
+    /*>>load_yaml*/ pub fn yaml(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
         Ok(self.text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
     }
 
@@ -121,7 +121,7 @@ fn renumber(node: &mut Node, with_file_index: &dyn Fn(Mark) -> Mark) {
 }
 
 /// Converts `node` into a tree that does not borrow from the source text.
-pub(super) fn owned(node: Node<'_>) -> Node<'static> {
+/*>>into_owned_node*/ pub(super) fn owned(node: Node<'_>) -> Node<'static> {
     let text = |text: Cow<'_, str>| Cow::Owned(text.into_owned());
     let value = match node.value {
         Value::Null => Value::Null,
@@ -144,13 +144,13 @@ pub(super) fn owned(node: Node<'_>) -> Node<'static> {
 }
 
 /// Returns the directory part of `path`, which is empty for a bare file name.
-pub(super) fn folder(path: &str) -> &str {
+/*>>parent_folder*/ pub(super) fn folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
 /// Joins `path` to `folder` and resolves `.` and `..`. Absolute paths and URLs are returned
 /// unchanged.
-pub(super) fn join(folder: &str, path: &str) -> String {
+/*>>join_path*/ pub(super) fn join(folder: &str, path: &str) -> String {
     if path.starts_with(['/', '~']) || path.contains(':') {
         return path.to_owned();
     }

@@ -8,7 +8,7 @@ use switchyard_scenario::{Health, Unhealthy};
 
 /// Returns Docker's default health check. A container that fails it is marked unhealthy and keeps
 /// running.
-pub(super) fn default_health() -> Health {
+/*>>default_health_check*/ pub(super) fn default_health() -> Health {
     Health { unhealthy: Unhealthy::Mark, ..Health::default() }
 }
 
@@ -16,7 +16,7 @@ pub(super) fn default_health() -> Health {
 const START_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Parses a `healthcheck`. Returns `None` if it is disabled.
-pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health>, ReadError> {
+/*>>read_health_check*/ pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health>, ReadError> {
     let is_none_test = |test: &Node| match &test.value {
         Value::List(items) => {
             items.first().is_some_and(|first| text(first).is_ok_and(|word| word == "NONE"))

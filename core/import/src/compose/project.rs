@@ -113,7 +113,7 @@ impl Project {
     }
 
     /// Returns the directory against which the `extends` paths in the file at `path` are resolved.
-    pub fn folder_of<'p>(&'p self, path: &'p str) -> &'p str {
+    /*>>extends_base_folder*/ pub fn folder_of<'p>(&'p self, path: &'p str) -> &'p str {
         if self.extended_files.contains_key(path) { folder(path) } else { &self.folder }
     }
 
@@ -335,7 +335,7 @@ fn labels<'n, 'a>(root: &'n mut Node<'a>) -> Vec<&'n mut Node<'a>> {
 }
 
 /// Returns whether a file uses version 1 of the format, which has the services at the top level.
-pub(super) fn is_first_version(root: &Node) -> bool {
+/*>>is_version_1_format*/ pub(super) fn is_first_version(root: &Node) -> bool {
     let Ok(pairs) = entries(root) else { return false };
     let is_service =
         |pair: &Pair| ["image", "build", "extends"].iter().any(|key| pair.node.get(key).is_some());
