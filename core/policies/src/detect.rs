@@ -30,7 +30,7 @@ pub struct Detector {
 
 /// The way in which a failure detector monitors workers.
 #[derive(Clone)]
-pub enum Method {
+/*>>DetectionMethod*/ pub enum Method {
     /// The leader monitors heartbeats, with a clone of this monitor for each worker.
     Heartbeats(Box<dyn Monitor>),
     /// The workers monitor each other through a membership protocol.
@@ -72,7 +72,7 @@ pub struct Message {
 
 /// The type of a message between members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+/*>>PeerMessageKind*/ pub enum Kind {
     /// Asks for an answer.
     Ping,
     /// Asks the receiver to ping the target.
@@ -141,15 +141,14 @@ pub trait Membership: DynClone + Send {
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Opinion {
+/*>>MemberView*/ pub struct Opinion {
     changes: Vec<(Time, Status)>,
     timeout_fraction: f64,
     counter: Option<u64>,
 }
 
 impl Opinion {
-    /// Returns the latest status changes, oldest first. Before them the member was considered
-    /// alive.
+    /// Returns the latest status changes, oldest first. Older changes may have been dropped. A member without changes is considered alive.
     pub fn changes(&self) -> &[(Time, Status)] {
         &self.changes
     }
@@ -176,9 +175,9 @@ impl Opinion {
 struct StatusLog(std::collections::VecDeque<(usize, Time, Status)>);
 
 impl StatusLog {
-    const LENGTH: usize = 64;
+    /*>>CAPACITY*/ const LENGTH: usize = 64;
 
-    fn note(&mut self, member: usize, at: Time, status: Status) {
+    /*>>record*/ fn note(&mut self, member: usize, at: Time, status: Status) {
         if self.0.len() == Self::LENGTH {
             self.0.pop_front();
         }
@@ -221,7 +220,7 @@ struct Window {
     size: usize,
     samples: std::collections::VecDeque<i64>,
     sum: i128,
-    squares: i128,
+    /*>>sum_of_squares*/ squares: i128,
 }
 
 impl Window {

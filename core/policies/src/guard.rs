@@ -44,7 +44,7 @@ pub struct Call {
 
 /// An attempt that the client has stopped waiting for.
 #[derive(Clone, Copy, Debug)]
-pub struct Ended {
+/*>>EndedAttempt*/ pub struct Ended {
     /// Time at which the attempt was sent.
     pub sent: Time,
     /// The current time.
@@ -115,11 +115,11 @@ pub trait Gate: DynClone + Send {
     ///
     /// - Concurrency limit: slots in use, and all slots.
     /// - Retry budget: tokens left, and all tokens.
-    /// - Closed breaker: failures, and the calls that it evaluates.
+    /// - Closed breaker: failures, and the calls evaluated or the failures in a row that open it.
     /// - Open breaker: seconds waited, and the full wait.
     /// - Half-open breaker: trial calls sent, and all trial calls.
     #[doc(hidden)]
-    fn level(&self, call: &Call) -> [f64; 2] {
+    /*>>gauge_reading*/ fn level(&self, call: &Call) -> [f64; 2] {
         [call.in_flight, self.limit().unwrap_or(0)].map(f64::from)
     }
 }
@@ -148,7 +148,7 @@ impl Family for Guard {
 
 /// Rounds down with a small tolerance, because products such as 0.29 × 100 fall just below the
 /// exact integer.
-fn floor(value: f64) -> u32 {
+/*>>floor_with_tolerance*/ fn floor(value: f64) -> u32 {
     (value + 1e-9) as u32
 }
 

@@ -32,7 +32,7 @@ pub enum Signal {
     Due,
     /// The failure detector declared a worker down.
     Down(NodeId),
-    /// A worker is up again.
+    /// A worker no longer counts as down: it is up again, was added, or was removed.
     Up(NodeId),
     /// A worker is predicted to fail.
     Warned(NodeId),
@@ -125,7 +125,7 @@ impl Family for Heal {
 /// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come
 /// before a [`Signal::Due`] at the same instant.
 #[doc(hidden)]
-pub fn replay(
+/*>>replay_signals*/ pub fn replay(
     rule: &mut dyn Healer,
     loads: &[(NodeId, u32)],
     signals: &[(Time, Signal)],

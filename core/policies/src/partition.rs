@@ -22,9 +22,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::ids::NodeId;
 use xxhash_rust::xxh64::xxh64;
 
-/// Number of rehashes that `jump` tries for a further replica before it falls back to the next
-/// buckets.
-const TRIES: u64 = 32;
+/// Limit on the rehashes that `jump` tries for a replica before it falls back to the next buckets.
+/*>>JUMP_REHASHES_MAX*/ const TRIES: u64 = 32;
 
 /// Partitioner: the algorithm that assigns shards to nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,7 +46,7 @@ pub enum Partitioner {
 
 /// A partitioner with its members.
 #[derive(Clone, Debug)]
-pub struct Layout {
+/*>>ShardLayout*/ pub struct Layout {
     partitioner: Partitioner,
     shards: u32,
     points: u32,

@@ -99,7 +99,7 @@ pub trait Placer: Send {
 
     /// Passes the queue's full record of the next task to a scripted rule.
     #[doc(hidden)]
-    fn show(&mut self, _item: &Item) {}
+    /*>>set_next_item*/ fn show(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the rule, including its state.
     fn boxed_clone(&self) -> Box<dyn Placer>;
@@ -145,8 +145,8 @@ impl NodeState {
 
     /// Returns the time that this node needs for `work`.
     pub fn time_for(&self, work: Duration) -> Duration {
-        Duration(
-            (u128::from(work.0) * 1_000)
+        // `speed` is in thousandths.
+Duration((u128::from(work.0) * 1_000)
                 .div_ceil(u128::from(self.speed.max(1)))
                 .min(u128::from(u64::MAX)) as u64,
         )

@@ -24,7 +24,7 @@ use switchyard_base::policy::{Entry, Family, Policy};
 
 /// The attributes of a task that are known before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Features {
+/*>>TaskFeatures*/ pub struct Features {
     /// The task's class.
     pub class: ClassId,
     /// The tenant that owns the task.
@@ -83,7 +83,7 @@ mod tests {
         policy.build()
     }
 
-    pub(super) fn features(class: u16) -> Features {
+    /*>>features_of_class*/ pub(super) fn features(class: u16) -> Features {
         Features {
             class: ClassId(class),
             tenant: TenantId(0),

@@ -1,11 +1,7 @@
 //! Queue disciplines, which decide which waiting task runs next and whether it preempts a running
 //! one.
 //!
-//! A discipline sees only [`Item`]s and times, not the rest of the simulation. Its order is defined
-//! by one number, [`QueueDiscipline::key`]: the smallest runs first, and ties go to the earlier
-//! arrival, then to the lower ID. The same number explains decisions and controls preemption. A
-//! waiting task preempts a running one only if its key is strictly smaller, so a tie never causes a
-//! context switch. The lottery has no order; its key reflects a task's tickets.
+//! A discipline sees only [`Item`]s, times and, if it asks for one, a [`Cluster`], not the rest of the simulation. Its order is defined by one number, [`QueueDiscipline::key`]: the smallest runs first, and in most disciplines ties go to the earlier arrival, then to the lower ID. The same number explains decisions and controls preemption. A waiting task preempts a running one only if its key is strictly smaller, so a tie never causes a context switch. The lottery has no order; its key reflects a task's tickets.
 //!
 //! `growth.rs` measures the cost of a decision with long queues; the reference manual has the
 //! table.
@@ -93,9 +89,7 @@ pub struct Item {
     pub demand: Resources,
     /// The attempt number under which the task was dispatched. Disciplines pass it on unchanged.
     pub attempt: u32,
-    /// The discipline's private state for this task. `dequeue` writes it, and the simulation
-    /// preserves it while the task runs and passes it back with the task. It is 0 for a new arrival
-    /// and after a change of discipline.
+    /// The discipline's private state for this task. The discipline writes it, and the simulation preserves it while the task runs and passes it back with the task. It is 0 for a new arrival and after a change of discipline.
     pub mark: i64,
     /// The unused part of the task's time slice if it stopped early; otherwise zero.
     pub unspent: Duration,
@@ -163,7 +157,7 @@ pub struct Machine {
 
 /// A task that holds resources on a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Held {
+/*>>PlacedTask*/ pub struct Held {
     /// The task, with its remaining work as of `since`.
     pub item: Item,
     /// The machine.
@@ -232,7 +226,7 @@ pub trait QueueDiscipline: Send {
     /// Records the candidates of the decision for `head`: that task, then the first few others. It
     /// is a trait method so that it is compiled with each discipline's own `any` and `key`.
     #[doc(hidden)]
-    fn explain(&self, now: Time, head: &Item, candidates: &mut Vec<Candidate>) {
+    /*>>record_candidates*/ fn explain(&self, now: Time, head: &Item, candidates: &mut Vec<Candidate>) {
         candidates.push(Candidate {
             verdict: Verdict::Chosen,
             ..Candidate::task(head.task, self.key(now, head))
@@ -309,14 +303,14 @@ pub trait QueueDiscipline: Send {
 
     /// Returns whether the discipline needs [`Self::note_burst`] to be called.
     #[doc(hidden)]
-    fn notes_bursts(&self) -> bool {
+    /*>>tracks_bursts*/ fn notes_bursts(&self) -> bool {
         false
     }
 
     /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when
     /// the task has done `end` of its work; `None` means that it is the last burst.
     #[doc(hidden)]
-    fn note_burst(&self, _item: &mut Item, _end: Option<Duration>) {}
+    /*>>set_burst_end*/ fn note_burst(&self, _item: &mut Item, _end: Option<Duration>) {}
 
     /// Returns the first time after `now` at which the queue reorders itself, as in a priority
     /// boost.

@@ -32,23 +32,22 @@ pub struct Schedule {
 
 /// A retry that is about to be scheduled.
 #[derive(Clone, Copy, Debug)]
-pub struct Turn {
+/*>>PendingRetry*/ pub struct Turn {
     /// The retry's number, counted from 1.
     pub retry: u32,
-    /// The delay of the previous retry, if there was one.
+    /// The delay of the previous retry in microseconds, if there was one.
     pub previous: Option<f64>,
     /// A random number in [0, 1).
     pub draw: f64,
 }
 
 impl Schedule {
-    const ONCE: Self =
+    /*>>SINGLE_ATTEMPT*/ const ONCE: Self =
         Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
     /// A schedule that retries immediately, up to the largest allowed number of attempts.
-    pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
+    /*>>IMMEDIATE_RETRIES*/ pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
 
-    /// Returns the delay before a retry, or `None` if the attempts are used up or the retry would
-    /// not start within `time_left`.
+    /// Returns the delay before a retry, or `None` if the attempts are used up or the delay is not below `time_left`. Both times are in microseconds.
     pub fn delay(&self, turn: Turn, time_left: f64) -> Option<f64> {
         Some((self.rule)(self, turn))
             .filter(|delay| turn.retry < self.attempts && *delay < time_left)
@@ -84,15 +83,15 @@ const ATTEMPTS: Param = Param::integer(
     3,
     "Maximum attempts per request, including the first.",
 );
-const BASE: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
-const CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
+/*>>BASE_DELAY*/ const BASE: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
+/*>>DELAY_CAP*/ const CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
 const BACKOFF: &[Param] = &[
     ATTEMPTS,
     BASE,
     CAP,
     Param::real("factor", 1.0, 100.0, 2.0, "Factor on the delay per retry."),
 ];
-const BROOKER: &str = "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
+/*>>BROOKER_CITATION*/ const BROOKER: &str = "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
 
 /// The family of retry policies.
 pub struct Retry;
@@ -124,7 +123,7 @@ impl Default for Schedule {
 
 /// Returns the delay of each retry in milliseconds, when every random draw is 0.5.
 #[cfg(test)]
-fn delays(policy: &str) -> Vec<f64> {
+/*>>retry_delays_ms*/ fn delays(policy: &str) -> Vec<f64> {
     let schedule = crate::testing::build_policy::<Retry>(policy);
     let mut previous = None;
     let next = |retry| {

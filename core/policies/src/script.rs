@@ -54,7 +54,7 @@ use switchyard_base::policy::{Entry, Measure};
 const SCALE: f64 = 1e6;
 
 /// Converts a candidate's score or a queue's key back to the number that the script returned.
-pub fn number(score: i64) -> f64 {
+/*>>score_to_number*/ pub fn number(score: i64) -> f64 {
     score as f64 / SCALE
 }
 
@@ -64,7 +64,7 @@ pub fn xor_line(role: Role, script: &Script) -> Option<u32> {
     runner::compile(role, script).ok()?.xor_line
 }
 
-fn score(number: f64) -> i64 {
+/*>>to_millionths*/ fn score(number: f64) -> i64 {
     libm::round(number * SCALE) as i64
 }
 
@@ -73,14 +73,14 @@ fn score(number: f64) -> i64 {
 /// # Errors
 /// Returns an error if the script has a fault that can be found without a run. Only the first is
 /// reported.
-pub fn sliders(role: Role, script: &Script) -> Result<Vec<Slider>, Fault> {
+/*>>compile_sliders*/ pub fn sliders(role: Role, script: &Script) -> Result<Vec<Slider>, Fault> {
     runner::compile(role, script).map(|outline| outline.sliders)
 }
 
 /// A script error that stopped a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Halt {
+/*>>ScriptFailure*/ pub struct Halt {
     /// The role of the script that failed.
     pub role: Role,
     /// The error.
@@ -110,7 +110,7 @@ pub struct PrintedLine {
 }
 
 /// Returns the table entry of a family's scripted policy.
-const fn entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
+/*>>scripted_entry*/ const fn entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
     Entry {
         key: KEY,
         name: "Your policy",

@@ -66,7 +66,8 @@ impl Balancer for PowerOfDChoices {
         for (draw, index) in drawn.iter().enumerate() {
             let node = &nodes[*index];
             if !drawn[..draw].contains(index) {
-                cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
+                // Ratios are recorded in thousandths.
+cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
             }
             if best.is_none_or(|best| compare(node, best).is_lt()) {
                 best = Some(node);

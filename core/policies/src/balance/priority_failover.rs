@@ -63,7 +63,7 @@ impl PriorityFailover {
 }
 
 /// Returns the percentage of tasks that each level gets, given the levels' healths in percent.
-pub fn loads(healths: &[u64]) -> Vec<u64> {
+/*>>loads_from_healths*/ pub fn loads(healths: &[u64]) -> Vec<u64> {
     match healths.iter().sum() {
         0 => {
             healths.iter().enumerate().map(|(level, _)| if level == 0 { 100 } else { 0 }).collect()
@@ -132,7 +132,7 @@ mod tests {
     }
 
     /// Returns ten nodes for each of three regions on a line, with `up[region]` of them up.
-    fn regions(up: [usize; 3]) -> Vec<NodeState> {
+    /*>>nodes_in_three_regions*/ fn regions(up: [usize; 3]) -> Vec<NodeState> {
         let mut nodes = nodes(&[1; 30]);
         for (index, node) in nodes.iter_mut().enumerate() {
             node.region = RegionId(index as u16 / 10);
@@ -142,7 +142,7 @@ mod tests {
         nodes
     }
 
-    fn shares(policy: &str, region: u16, nodes: &[NodeState]) -> [f64; 3] {
+    /*>>region_shares*/ fn shares(policy: &str, region: u16, nodes: &[NodeState]) -> [f64; 3] {
         let mut driver = Driver::new(policy);
         let mut observed = [0.0; 3];
         for _ in 0..4_000 {

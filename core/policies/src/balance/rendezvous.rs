@@ -32,7 +32,8 @@ impl Balancer for Rendezvous {
         let mut best: Option<((f64, &str), NodeId)> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
             let score = score(&node.name, node.weight, &key);
-            cx.note(node.id, (score * 1_000.0) as i64);
+            // Ratios are recorded in thousandths.
+cx.note(node.id, (score * 1_000.0) as i64);
             if best.is_none_or(|(best, _)| (score, &*node.name) > best) {
                 best = Some(((score, &node.name), node.id));
             }
@@ -49,6 +50,7 @@ impl Balancer for Rendezvous {
 /// score, because an `f64` distinguishes the logarithms of all 32-bit hashes.
 fn score(name: &str, weight: u32, key: &str) -> f64 {
     let hash = murmur3(format!("{name}-{key}").as_bytes());
+    // Dividing by 2³² maps the hash into the open interval (0, 1).
     let u = (f64::from(hash) + 0.5) / 4_294_967_296.0;
     f64::from(weight) / -libm::log(u)
 }
@@ -58,7 +60,7 @@ mod tests {
     use crate::balance::NodeState;
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
-    fn numbered(count: usize) -> Vec<NodeState> {
+    /*>>numbered_nodes*/ fn numbered(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&vec![1; count]);
         nodes.iter_mut().enumerate().for_each(|(index, node)| node.name = index.to_string().into());
         nodes

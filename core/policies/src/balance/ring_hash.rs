@@ -48,7 +48,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 #[derive(Clone)]
 pub(super) struct RingHashing {
     hash: RingHash,
-    minimum: u64,
+    /*>>minimum_ring_size*/ minimum: u64,
     members: MemberSnapshot,
     ring: Ring,
 }
@@ -93,7 +93,7 @@ pub fn ring_scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maxi
 }
 
 /// Builds the ring for `hosts`, given as (ID, name, weight). Hosts of weight 0 get no points.
-pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum: u64) -> Ring {
+/*>>build_ring*/ pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum: u64) -> Ring {
     let weights = hosts.iter().map(|(_, _, weight)| *weight);
     let total: f64 = weights.clone().map(f64::from).sum();
     let scale = ring_scale(weights, minimum, maximum);

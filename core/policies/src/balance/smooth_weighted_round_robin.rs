@@ -35,13 +35,12 @@ pub(super) struct RoundRobinState {
 }
 
 impl RoundRobinState {
-    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to
-    /// `note`.
+    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to `record_credit`.
     pub(super) fn pick(
         &mut self,
         nodes: &[NodeState],
         takes_part: impl Fn(&NodeState) -> bool,
-        mut note: impl FnMut(NodeId, i64),
+        mut record_credit: impl FnMut(NodeId, i64),
     ) -> Option<NodeId> {
         if self.credits.len() < nodes.len() {
             self.credits.resize(nodes.len(), 0);
@@ -52,7 +51,7 @@ impl RoundRobinState {
             let weight = i64::from(node.weight);
             total += weight;
             self.credits[index] += weight;
-            note(node.id, self.credits[index]);
+            record_credit(node.id, self.credits[index]);
             if best.is_none_or(|best| self.credits[index] > self.credits[best]) {
                 best = Some(index);
             }

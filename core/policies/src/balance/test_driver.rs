@@ -8,7 +8,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::rng::Rng;
 
-pub(crate) struct Driver {
+/*>>BalancerDriver*/ pub(crate) struct Driver {
     balancer: Box<dyn Balancer>,
     rng: Rng,
 }
@@ -26,6 +26,7 @@ impl Driver {
     pub(crate) fn pick(&mut self, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let mut candidates = Vec::new();
         let distance = |a: RegionId, b: RegionId| Duration(a.0.abs_diff(b.0).into());
+        // The first five regions lie 100 km apart, and the others have no position.
         let position_km = |region: RegionId| (region.0 < 5).then(|| f64::from(region.0) * 100.0);
         let kilometres = |a, b| Some((position_km(a)? - position_km(b)?).abs());
         let rng = &mut self.rng;
@@ -57,7 +58,7 @@ impl Driver {
     }
 
     /// Makes `count` picks with unchanged node states, and returns the chosen nodes' names.
-    pub(crate) fn picks(&mut self, nodes: &[NodeState], count: usize) -> String {
+    /*>>pick_names*/ pub(crate) fn picks(&mut self, nodes: &[NodeState], count: usize) -> String {
         (0..count).map(|_| node_char(self.pick(&request(1), nodes).unwrap())).collect()
     }
 
@@ -87,14 +88,14 @@ fn node_char(node: NodeId) -> char {
 }
 
 /// Makes `picks` picks and returns each node's share of them.
-pub(crate) fn shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64> {
+/*>>pick_shares*/ pub(crate) fn shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64> {
     let mut driver = Driver::new(policy);
     let mut counts = vec![0; nodes.len()];
     (0..picks).for_each(|_| counts[driver.pick(&request(1), nodes).unwrap().index()] += 1);
     counts.into_iter().map(|count| f64::from(count) / picks as f64).collect()
 }
 
-pub(crate) fn request(work: u64) -> Request<'static> {
+/*>>request_with_work*/ pub(crate) fn request(work: u64) -> Request<'static> {
     let task = TaskId(0);
     let demand = Resources::default();
     Request {
@@ -114,7 +115,7 @@ pub(crate) fn keyed_request(key: &str) -> Request<'_> {
 }
 
 /// Returns idle nodes of speed 1 with these weights.
-pub(crate) fn nodes(weights: &[u32]) -> Vec<NodeState> {
+/*>>nodes_with_weights*/ pub(crate) fn nodes(weights: &[u32]) -> Vec<NodeState> {
     let node = |(id, &weight): (usize, &u32)| {
         let id = NodeId(id as u16);
         let name = if id.0 < 26 { node_char(id).to_string() } else { id.to_string() };

@@ -70,7 +70,7 @@ impl LoadTiers {
     }
 
     /// Removes `node` from its tier and returns its credit.
-    fn take_out(&mut self, node: NodeId) -> i64 {
+    /*>>remove*/ fn take_out(&mut self, node: NodeId) -> i64 {
         let (load, amount) = self.node_states[node.index()];
         let Some(index) = self.tiers.iter().position(|tier| Some(tier.load) == load) else {
             return amount;
@@ -84,7 +84,7 @@ impl LoadTiers {
         credit
     }
 
-    fn put(&mut self, node: NodeId, load: Option<Load>, credit: i64) {
+    /*>>insert*/ fn put(&mut self, node: NodeId, load: Option<Load>, credit: i64) {
         self.node_states[node.index()] = (load, credit);
         let Some(load) = load else { return };
         let index = self.tiers.iter().position(|tier| tier.load == load).unwrap_or_else(|| {
@@ -92,12 +92,12 @@ impl LoadTiers {
             self.tiers.len() - 1
         });
         let tier = &mut self.tiers[index];
-        self.node_states[node.index()].1 = tier.gained - credit;
+        self.node_states[node.index()] = (Some(load), tier.gained - credit);
         tier.members.insert((tier.gained - credit, node));
     }
 }
 
 /// Compares two loads by unfinished tasks per unit of weight, without rounding.
-pub(super) fn compare((a_active, a_weight): Load, (b_active, b_weight): Load) -> Ordering {
+/*>>compare_loads*/ pub(super) fn compare((a_active, a_weight): Load, (b_active, b_weight): Load) -> Ordering {
     (u64::from(a_active) * u64::from(b_weight)).cmp(&(u64::from(b_active) * u64::from(a_weight)))
 }

@@ -39,7 +39,7 @@ struct WeightedLeastRequest {
     /// Number of turns scheduled so far.
     turns: u64,
     /// Each node's next turn; `None` for nodes that were ineligible at the last pick.
-    waiting: Vec<Option<Turn>>,
+    /*>>next_turns*/ waiting: Vec<Option<Turn>>,
 }
 
 #[derive(Clone, Copy)]
@@ -76,7 +76,8 @@ impl Balancer for WeightedLeastRequest {
             }
             let turn = self.waiting[index].unwrap_or_else(|| self.next_turn(node));
             self.waiting[index] = Some(turn);
-            cx.note(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
+            // Ratios are recorded in thousandths.
+cx.note(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
             let earlier = |best: Turn| (turn.deadline, turn.number) < (best.deadline, best.number);
             if best.is_none_or(|(best, _)| earlier(best)) {
                 best = Some((turn, node));

@@ -12,7 +12,7 @@ use switchyard_base::clock::{Duration, Time};
 /// A job whose members need a slot each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gang {
-    /// At least 1.
+    /// Number of members; at least 1.
     pub members: u32,
     /// Running time once all members have their slots.
     pub runs: Duration,
@@ -33,7 +33,7 @@ pub enum Admission<'a> {
 }
 
 /// Returns each gang's start time, or `None` for a gang that never starts.
-pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
+/*>>start_times*/ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
     let mut starts = vec![None; gangs.len()];
     let mut held = vec![0; gangs.len()];
     let mut now = Time::ZERO;

@@ -55,17 +55,17 @@ impl Hierarchy {
     }
 
     /// Returns the share of the cluster that `queue` is guaranteed.
-    pub fn guaranteed(&self, queue: usize) -> f64 {
+    /*>>guaranteed_share*/ pub fn guaranteed(&self, queue: usize) -> f64 {
         self.guaranteed[queue].min(self.queues[queue].max)
     }
 
     /// Returns `queue` and its ancestors, from the bottom up.
-    pub fn path(&self, queue: usize) -> impl Iterator<Item = usize> {
+    /*>>path_to_root*/ pub fn path(&self, queue: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(queue), |queue| self.queues[*queue].parent)
     }
 
     /// Returns an empty usage record for a cluster with `total` resources.
-    pub fn usage(&self, total: Amounts) -> Usage<'_> {
+    /*>>empty_usage*/ pub fn usage(&self, total: Amounts) -> Usage<'_> {
         Usage { tree: self, total, held: vec![[0; 3]; self.queues.len()] }
     }
 }
@@ -96,7 +96,7 @@ impl Usage<'_> {
         self.dominant(std::array::from_fn(|resource| self.held[queue][resource] + extra[resource]))
     }
 
-    fn dominant(&self, amounts: Amounts) -> f64 {
+    /*>>dominant_share*/ fn dominant(&self, amounts: Amounts) -> f64 {
         amounts
             .iter()
             .zip(self.total)
@@ -125,12 +125,12 @@ impl Usage<'_> {
     }
 
     /// Returns whether `queue` stays within its guarantee after adding `extra`.
-    pub fn is_owed(&self, queue: usize, extra: Amounts) -> bool {
+    /*>>is_within_guarantee*/ pub fn is_owed(&self, queue: usize, extra: Amounts) -> bool {
         self.share_with(queue, extra) <= self.tree.guaranteed[queue] + EPSILON
     }
 
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
-    pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
+    /*>>may_preempt*/ pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
         let highest_unshared = |start, other| {
             self.tree
                 .path(start)
@@ -146,7 +146,7 @@ impl Usage<'_> {
     }
 
     /// Returns the leaf queues in service order; ties go to the lower index.
-    pub fn order(&self) -> Vec<usize> {
+    /*>>service_order*/ pub fn order(&self) -> Vec<usize> {
         let root = self.held.len();
         let mut leaves = Vec::new();
         let mut stack = vec![root];
@@ -183,7 +183,7 @@ mod tests {
         ])
     }
 
-    fn holding(tree: &Hierarchy, held: [i64; 3]) -> Usage<'_> {
+    /*>>usage_with_cpu*/ fn holding(tree: &Hierarchy, held: [i64; 3]) -> Usage<'_> {
         let mut usage = tree.usage([100, 100, 0]);
         (1..).zip(held).for_each(|(queue, cpu)| usage.add(queue, CPU, cpu));
         usage

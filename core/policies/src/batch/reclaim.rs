@@ -27,7 +27,7 @@ pub struct Workload {
 /// The rule for which workloads may be preempted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
-pub enum Preempts {
+/*>>PreemptionRule*/ pub enum Preempts {
     Never,
     LowerPriority,
     Any,
@@ -94,6 +94,7 @@ impl Cohort<'_> {
                 Preempts::Any => true,
             };
         let mut indices: Vec<_> = (0..self.running.len()).filter(is_preemptible).collect();
+        // The bitwise complement sorts later admissions first.
         indices.order_by_key(|index| {
             (is_same_queue(index), self.running[*index].priority, !self.running[*index].admitted)
         });

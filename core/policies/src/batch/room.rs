@@ -29,12 +29,12 @@ fn fit_count(free: Option<Resources>, need: &Resources) -> u64 {
 
 impl FreeCapacity {
     /// Returns how many tasks of size `need` fit on `node`.
-    pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
+    /*>>fit_count_on*/ pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
         fit_count(self.0.get(node.index()).copied().flatten(), need)
     }
 
     /// Returns how many tasks of size `need` fit on all nodes together.
-    pub fn count(&self, need: &Resources) -> u64 {
+    /*>>total_fit_count*/ pub fn count(&self, need: &Resources) -> u64 {
         self.0.iter().map(|free| fit_count(*free, need)).sum()
     }
 
@@ -45,7 +45,7 @@ impl FreeCapacity {
 
     /// Returns the node in `candidates` that fits `need` and has the most free CPU; ties go to the
     /// first.
-    pub fn widest(
+    /*>>node_with_most_free_cpu*/ pub fn widest(
         &self,
         candidates: &mut dyn Iterator<Item = NodeId>,
         need: &Resources,
@@ -54,19 +54,23 @@ impl FreeCapacity {
             Some((node, (*self.0.get(node.index())?).filter(|free| free.fits(need))?))
         });
         fitting
-            .reduce(|best, next| if next.1.cpu > best.1.cpu { next } else { best })
+            .reduce(|best, next| {
+let (_, best_free) = best;
+let (_, next_free) = next;
+if next_free.cpu > best_free.cpu { next } else { best }
+})
             .map(|(node, _)| node)
     }
 
     /// Allocates `need` on `node` if it fits, and returns whether it did.
-    pub fn take(&mut self, node: NodeId, need: &Resources) -> bool {
+    /*>>try_allocate*/ pub fn take(&mut self, node: NodeId, need: &Resources) -> bool {
         let free =
             self.0.get_mut(node.index()).and_then(Option::as_mut).filter(|free| free.fits(need));
         free.map(|free| free.take(need)).is_some()
     }
 
     /// Frees `released` on `node`, and returns how many more tasks of size `need` fit as a result.
-    pub fn give(&mut self, node: NodeId, released: &Resources, need: &Resources) -> u64 {
+    /*>>release*/ pub fn give(&mut self, node: NodeId, released: &Resources, need: &Resources) -> u64 {
         let before = self.on(node, need);
         if let Some(Some(free)) = self.0.get_mut(node.index()) {
             free.give(released);
@@ -98,20 +102,20 @@ impl Reservation {
     ) -> Option<Self> {
         sort_by_key(&mut ending, |(end, ..)| (end.0, 0));
         let mut fit = capacity.count(&need);
-        for simultaneous in ending.chunk_by(|a, b| a.0 == b.0) {
+        for simultaneous in ending.chunk_by(|(a_end, ..), (b_end, ..)| a_end == b_end) {
             fit += simultaneous
                 .iter()
                 .map(|(_, node, held)| capacity.give(*node, held, &need))
                 .sum::<u64>();
             if let Some(spare) = fit.checked_sub(count) {
-                return Some(Self { at: simultaneous[0].0, capacity, need, spare });
+                let (at, ..) = simultaneous[0];
+return Some(Self { at, capacity, need, spare });
             }
         }
         None
     }
 
-    /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there
-    /// until `end`, or `u64::MAX` if that task does not fit.
+    /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there until `end`: 0 if it ends by the start of the reservation, and otherwise `u64::MAX` if it does not fit.
     fn loss(&self, node: NodeId, need: &Resources, end: Time) -> u64 {
         let Some(Some(mut free)) =
             self.capacity.0.get(node.index()).copied().filter(|_| end > self.at)
@@ -132,7 +136,7 @@ impl Reservation {
     }
 
     /// Records the start of a task that [`Reservation::allows`] accepted.
-    pub fn pass(&mut self, node: NodeId, need: &Resources, end: Time) {
+    /*>>record_backfill*/ pub fn pass(&mut self, node: NodeId, need: &Resources, end: Time) {
         if end > self.at {
             self.spare -= self.loss(node, need, end);
             self.capacity.take(node, need);

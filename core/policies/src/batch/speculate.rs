@@ -8,7 +8,7 @@
 
 /// A running task.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Running {
+/*>>TaskProgress*/ pub struct Running {
     /// Seconds since the task started.
     pub age: f64,
     /// Fraction of the work that is done, from 0 to 1.
@@ -19,7 +19,7 @@ pub struct Running {
 
 impl Running {
     /// Returns the estimated seconds until the task ends, or infinity if it has made no progress.
-    pub fn left(&self) -> f64 {
+    /*>>estimated_seconds_left*/ pub fn left(&self) -> f64 {
         if self.progress > 0.0 {
             (1.0 - self.progress) * self.age / self.progress
         } else {
@@ -30,7 +30,7 @@ impl Running {
 
 /// The settings of the LATE scheduler.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Late {
+/*>>LateScheduler*/ pub struct Late {
     /// Progress per second below which a task is slow.
     pub slow_rate: f64,
     /// Minimum age in seconds before a task can count as slow.
@@ -42,7 +42,7 @@ pub struct Late {
 impl Late {
     /// Returns the index of the task to copy onto a node that is not slow, given that `copies`
     /// copies are running.
-    pub fn copy(&self, tasks: &[Running], copies: u32) -> Option<usize> {
+    /*>>task_to_copy*/ pub fn copy(&self, tasks: &[Running], copies: u32) -> Option<usize> {
         let is_slow = |task: &Running| {
             task.age >= self.minimum_age && task.progress / task.age < self.slow_rate
         };

@@ -35,7 +35,7 @@ struct Chen {
     /// The heartbeat period plus the margin, in microseconds.
     timeout: f64,
     delays: Window,
-    sent: Option<Time>,
+    /*>>last_sent*/ sent: Option<Time>,
 }
 
 impl Monitor for Chen {

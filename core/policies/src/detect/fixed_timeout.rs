@@ -31,7 +31,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 #[derive(Clone)]
 struct Timeout {
     timeout: f64,
-    last: Time,
+    /*>>last_heartbeat*/ last: Time,
 }
 
 impl Monitor for Timeout {

@@ -43,7 +43,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 
 /// A member's heartbeat counter, and the time of its last increase on the table owner's clock.
 #[derive(Clone, Copy)]
-pub struct Row {
+/*>>HeartbeatEntry*/ pub struct Row {
     pub counter: u64,
     pub renewed_at: Time,
 }

@@ -55,7 +55,8 @@ const CASSANDRA: usize = 2;
 pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
     let y = (silence - mean) / deviation;
     match formula {
-        AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
+        // Akka's coefficients for the logistic approximation of the normal distribution.
+AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
         CASSANDRA => silence / mean / LN_10,
         _ if y < 35.0 => -libm::log10(libm::erfc(y / SQRT_2) / 2.0),
         // The tail probability underflows here, so use the logarithm of its asymptotic series.
@@ -67,15 +68,15 @@ pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
 }
 
 #[derive(Clone)]
-pub struct Accrual {
+/*>>PhiAccrual*/ pub struct Accrual {
     formula: usize,
     threshold: f64,
     /// Number of standard deviations above the mean at which φ reaches the threshold.
-    critical: f64,
+    /*>>critical_deviations*/ critical: f64,
     pause: f64,
     min_deviation: f64,
     gaps: Window,
-    last: Option<Time>,
+    /*>>last_heartbeat*/ last: Option<Time>,
 }
 
 impl Accrual {
@@ -87,7 +88,7 @@ impl Accrual {
         let mut gaps = Window::new(values.count("window"));
         gaps.add(heartbeat - heartbeat / 4);
         gaps.add(heartbeat + heartbeat / 4);
-        // φ grows with the silence, so bisection finds where it crosses the threshold.
+        // φ grows with the silence, so bisection finds where it crosses the threshold. The search takes 64 steps between −1 and 1,000 standard deviations.
         let (_, critical) = (0..64).fold((-1.0, 1e3), |(low, high): (f64, f64), _| {
             let y = f64::midpoint(low, high);
             if phi(formula, 1.0 + y, 1.0, 1.0) < threshold { (y, high) } else { (low, y) }
@@ -110,7 +111,7 @@ impl Accrual {
 
     /// Returns the mean and standard deviation of the next heartbeat interval. They are equal for
     /// an exponential distribution.
-    fn expected(&self) -> (f64, f64) {
+    /*>>interval_mean_and_deviation*/ fn expected(&self) -> (f64, f64) {
         let mean = self.gaps.mean().max(1.0);
         match self.formula {
             CASSANDRA => (mean, mean),

@@ -49,9 +49,9 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 };
 
 /// Maximum number of rumours piggybacked on one message.
-const PIGGYBACK: usize = 6;
+/*>>PIGGYBACKED_RUMOURS_MAX*/ const PIGGYBACK: usize = 6;
 /// Number of times a rumour is sent, per decimal digit of the member count.
-const RETRANSMIT: u32 = 4;
+/*>>RETRANSMIT_MULTIPLIER*/ const RETRANSMIT: u32 = 4;
 /// On average, one in this many pings is blind: it may go to any member, even one confirmed dead.
 const PINGS_PER_BLIND: u64 = 10;
 
@@ -96,6 +96,7 @@ impl Belief {
         .filter(|_| rumour.overrides(self))
     }
 
+    /// Packs the status into bits 0 and 1, the incarnation into bits 2 to 33, and the generation above them.
     fn encode(self) -> u64 {
         u64::from(self.generation) << 34 | u64::from(self.incarnation) << 2 | self.status as u64
     }
@@ -110,8 +111,7 @@ impl Belief {
 struct Member {
     /// The beliefs that differ from the initial one, each with the time when it was adopted.
     table: BTreeMap<usize, (Belief, Time)>,
-    /// The members to spread rumours about, each with its remaining transmissions. The least
-    /// transmitted come first.
+    /// The members to spread rumours about, each with its remaining transmissions. New rumours enter at the front, and sent ones move to the back.
     rumours: VecDeque<(usize, u32)>,
     /// The target that has not answered in this period.
     probe: Option<usize>,
@@ -175,7 +175,7 @@ impl Member {
 
     /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find
     /// one.
-    fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
+    /*>>random_live_peer*/ fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
         const DRAWS_MAX: usize = 32;
         (0..DRAWS_MAX).map(|_| cx.random_peer()).find(|other| {
             self.belief_of(*other).status != Status::Confirm && !excluded.contains(other)
@@ -186,8 +186,8 @@ impl Member {
 #[derive(Clone)]
 struct Swim {
     period: Duration,
-    indirect: u32,
-    suspicion: u32,
+    /*>>indirect_probes*/ indirect: u32,
+    /*>>suspicion_multiplier*/ suspicion: u32,
     members: Vec<Member>,
 }
 
@@ -274,7 +274,8 @@ impl Membership for Swim {
         let entry = self.members.get(OBSERVER).and_then(|observer| observer.table.get(&member));
         entry.map_or(0.0, |(belief, since)| match belief.status {
             Status::Alive => 0.0,
-            Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min(0.99),
+            // The level starts at one half and stays below 1 until the confirmation.
+Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min(0.99),
             Status::Confirm => 1.0,
         })
     }

@@ -1,10 +1,7 @@
 //! The circuit breaker of resilience4j, which opens on the share of failed or slow calls in a
 //! sliding window.
 //!
-//! While closed, the breaker evaluates the window once it holds `minimum` calls. While open, it
-//! refuses calls, and the first call more than `wait` later is the first of `trials` trial calls.
-//! The trials are evaluated against the same thresholds. Each state starts with an empty window,
-//! and a time-based window holds the current whole second and those before it.
+//! While closed, the breaker evaluates the window once it holds `minimum` calls, or once a count-based window is full. While open, it refuses calls, and the first call more than `wait` later is the first of `trials` trial calls. The trials are evaluated against the same thresholds. Each state starts with an empty window, and a time-based window holds the current whole second and those before it.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
 use std::collections::VecDeque;
@@ -37,7 +34,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         Box::new(Breaker {
-            by_time: values.choice("window") == 1,
+            // Option 1 is `time`.
+by_time: values.choice("window") == 1,
             size: values.count("size"),
             minimum: values.count("minimum"),
             failure_percent: values.real("failure_percent"),

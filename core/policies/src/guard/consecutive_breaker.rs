@@ -53,7 +53,7 @@ pub struct Breaker {
     trials: u32,
     interval: Duration,
     ratio: f64,
-    since: Time,
+    /*>>state_since*/ since: Time,
     pub state: Circuit,
     pub counts: Counts,
 }
@@ -90,7 +90,7 @@ impl Breaker {
         self.counts = Counts::default();
     }
 
-    fn trips(&self) -> bool {
+    /*>>should_open*/ fn trips(&self) -> bool {
         let Counts { requests, failures, failures_in_a_row, .. } = self.counts;
         if self.ratio > 0.0 {
             requests > self.failures && f64::from(failures) / f64::from(requests) >= self.ratio

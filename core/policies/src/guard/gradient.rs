@@ -1,10 +1,7 @@
 //! Envoy's gradient controller: the limit on calls in flight follows the ratio of the ideal to the
 //! measured response time.
 //!
-//! After each `window`, g = `min_rtt` × (1 + `buffer_percent`) / sample, kept between 0.5 and 2,
-//! and the limit becomes g × limit + √(g × limit). The sample here is the window's mean, where
-//! Envoy takes a percentile. `min_rtt` is given, where Envoy measures it from time to time with few
-//! calls in flight.
+//! After each `window`, g = `min_rtt` × (1 + `buffer_percent` / 100) / sample, kept between 0.5 and 2, and the limit becomes g × limit + √(g × limit). The sample here is the window's mean, where Envoy takes a percentile. `min_rtt` is given, where Envoy measures it from time to time with few calls in flight.
 
 use super::{Call, Ended, Gate, Permit, floor};
 use switchyard_base::clock::{Duration, Time};
@@ -42,7 +39,7 @@ pub struct Gradient {
     ideal_micros: f64,
     window: Duration,
     window_start: Time,
-    sum: f64,
+    /*>>response_micros_sum*/ sum: f64,
     samples: f64,
 }
 
@@ -64,7 +61,7 @@ impl Gradient {
     }
 
     /// Updates and returns the limit after a window whose response time was `sample` microseconds.
-    pub fn adapt(&mut self, sample: f64) -> u32 {
+    /*>>update_limit*/ pub fn adapt(&mut self, sample: f64) -> u32 {
         let scaled = (self.ideal_micros / sample.max(1.0)).clamp(0.5, 2.0) * f64::from(self.limit);
         self.limit = floor(scaled + scaled.sqrt()).max(self.min).min(self.max);
         self.limit

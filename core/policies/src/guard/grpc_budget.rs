@@ -28,6 +28,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
 
 #[derive(Clone)]
 pub struct Throttle {
+    /// Tokens in the bucket, in thousandths, as are `max` and `ratio`.
     pub tokens: u32,
     max: u32,
     ratio: u32,

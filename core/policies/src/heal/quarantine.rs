@@ -19,6 +19,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
 };
 
 #[derive(Clone)]
+/// The quarantine rule, holding the value of `strikes`.
 struct Quarantine(u32);
 
 impl Healer for Quarantine {

@@ -73,6 +73,7 @@ impl SuccessRate {
         let variance = rates.iter().map(|&(_, rate)| (rate - mean) * (rate - mean)).sum::<f64>()
             / rates.len() as f64;
         let threshold = mean - self.deviations * variance.sqrt();
+        // The tolerance keeps rounding errors from making an outlier.
         let below =
             rates.iter().filter(|(_, rate)| *rate < threshold - 1e-9).map(|&(host, _)| host);
         (rates.len() >= self.hosts).then(|| (threshold, below.collect()))
@@ -97,7 +98,8 @@ impl Healer for SuccessRate {
                     .iter_mut()
                     .map(|host| (take(&mut host.answers), take(&mut host.errors)))
                     .collect();
-                for host in self.outliers(&counts).unwrap_or_default().1 {
+                let (_, outliers) = self.outliers(&counts).unwrap_or_default();
+for host in outliers {
                     self.ejections.eject(cx, NodeId(host as u16));
                 }
             }

@@ -26,8 +26,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     },
 };
 
-/// Cost of an infeasible pair, which exceeds the sum of all feasible costs.
-const FORBIDDEN: i64 = 1 << 51;
+/// Cost of an infeasible pair, which exceeds the total cost of any feasible matching.
+/*>>INFEASIBLE_COST*/ const FORBIDDEN: i64 = 1 << 51;
 
 #[derive(Clone, Copy, Debug)]
 struct Assignment {
@@ -50,7 +50,8 @@ impl Placer for Assignment {
         let tasks = &waiting[..waiting.len().min(available.len())];
         let cost = |task: &Request, node: &NodeState| {
             if node.can_take(task) {
-                (run_time(task, node) as i64).min(FORBIDDEN / 1_024)
+                // A window has fewer than 1,024 tasks, so together they cost less than one infeasible pair.
+(run_time(task, node) as i64).min(FORBIDDEN / 1_024)
             } else {
                 FORBIDDEN
             }

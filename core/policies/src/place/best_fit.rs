@@ -41,7 +41,8 @@ impl Placer for BestFit {
             let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
                 .inspect(|(free_share, id)| cx.note(*id, *free_share));
-            Some(Placement { task, node: scored.min()?.1 })
+            let (_, node) = scored.min()?;
+Some(Placement { task, node })
         })
     }
 

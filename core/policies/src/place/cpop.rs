@@ -26,8 +26,7 @@ mod tests {
     use crate::place::plan::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0
-    /// would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
+    /// Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0 would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
     #[test]
     fn the_critical_path_stays_on_the_fast_node() {
         assert_eq!(placed_nodes("cpop"), [0, 1, 1].map(NodeId));

@@ -36,6 +36,7 @@ const BUDGET: Budget = Budget(500_000);
 fn plan(problem: &AssignmentProblem) -> Option<Plan> {
     let tasks = problem.task_count();
     let nodes = problem.node_count();
+    // A load above the node's capacity rules out a pair that does not fit.
     let load = |node: usize, task: usize| match problem.run_time(task, node) {
         Some(_) => problem.cpu_demand(task),
         None => problem.free_cpu(node) + 1,

@@ -54,7 +54,7 @@ impl Placer for Knapsack {
         let profits: Vec<u64> = fitting.iter().map(|index| waiting[*index].weight.into()).collect();
         let result = knapsack(node.free.cpu.into(), &sizes, &profits, BUDGET);
         let best = result.best?;
-        let task = *fitting.iter().zip(&best.answer).find(|(_, taken)| **taken)?.0;
+        let (&task, _) = fitting.iter().zip(&best.answer).find(|(_, taken)| **taken)?;
         cx.note_search(node.id, best.value, result.bound, result.proved);
         Some(Placement { task, node: node.id })
     }

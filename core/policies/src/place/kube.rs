@@ -43,7 +43,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         Box::new(Kube {
-            packs: values.choice("strategy") == 1,
+            // Option 1 is `most`.
+packs: values.choice("strategy") == 1,
             fit_weight: values.integer("fit"),
             balanced_weight: values.integer("balanced"),
         })
@@ -52,7 +53,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[derive(Clone, Copy, Debug)]
 struct Kube {
-    packs: bool,
+    /*>>prefers_most_allocated*/ packs: bool,
     fit_weight: i64,
     balanced_weight: i64,
 }
@@ -87,7 +88,7 @@ impl Kube {
 
 /// Returns the balanced-allocation score. The standard deviation of two fractions is half their
 /// difference, and that of one is zero.
-fn balance(mut fractions: impl Iterator<Item = f64>) -> i64 {
+/*>>balanced_allocation_score*/ fn balance(mut fractions: impl Iterator<Item = f64>) -> i64 {
     let deviation = match (fractions.next(), fractions.next()) {
         (Some(first), Some(second)) => ((first - second) / 2.0).abs(),
         _ => 0.0,

@@ -64,6 +64,7 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
         }
     }
     let mut unassigned: Vec<usize> = (0..tasks).filter(|&task| solution[task].is_none()).collect();
+    // Split tasks come before those that the relaxation leaves waiting entirely.
     unassigned.order_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);
     for task in unassigned {
         let fitting = (0..nodes).filter(|&node| capacities[node] >= sizes[task]);

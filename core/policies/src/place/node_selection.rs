@@ -53,6 +53,7 @@ pub(super) fn cheapest_plan(
             let assignment = canonicalize(&bins, &best.answer);
             let pairs =
                 tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
+            // The search's bound does not cover the nodes that were cut off.
             let bound = if is_truncated { 0 } else { result.bound.min(best.value) };
             return Some(Plan {
                 pairs,

@@ -9,7 +9,7 @@ use switchyard_base::rng::Rng;
 
 /// Places `tasks`, a space-separated list of CPU demands, on three nodes with `capacity` CPUs.
 /// Returns each task's node, counted from 1. Panics if a task has to wait.
-pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
+/*>>pack_on_three_nodes*/ pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
     let policy = PlacePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
     let mut placer = policy.build();
     let mut nodes: Vec<NodeState> = (0..3).map(|id| node(id, capacity)).collect();
@@ -37,9 +37,8 @@ pub(crate) fn pack(policy: &str, capacity: u32, tasks: &str) -> Vec<usize> {
     assigned
 }
 
-/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task
-/// order, and the candidates of the first decision.
-pub(crate) fn decide(
+/// Runs `policy` until it places nothing more. Returns the (task index, node index) pairs in task order, and the candidates of the first decision. For a rule that searches, candidate 0 holds the bound and candidate 1 the plan's value.
+/*>>run_placer*/ pub(crate) fn decide(
     policy: &str,
     tasks: &[Request<'static>],
     nodes: &[NodeState],
@@ -75,7 +74,7 @@ pub(crate) fn decide(
     (assigned, first_candidates)
 }
 
-pub(crate) fn node(id: u16, cpu: u32) -> NodeState {
+/*>>node_with_cpus*/ pub(crate) fn node(id: u16, cpu: u32) -> NodeState {
     let capacity = Resources { cpu: cpu * 1_000, memory: 0, disk: 0 };
     NodeState {
         id: NodeId(id),
@@ -94,7 +93,7 @@ pub(crate) fn node(id: u16, cpu: u32) -> NodeState {
     }
 }
 
-pub(crate) fn request(id: u32, cpu: u32) -> Request<'static> {
+/*>>request_for_cpus*/ pub(crate) fn request(id: u32, cpu: u32) -> Request<'static> {
     Request {
         task: TaskId(id),
         vertex: None,

@@ -70,6 +70,7 @@ struct Plan {
 #[derive(Debug)]
 struct Tasks {
     requests: Vec<Request<'static>>,
+    /// The dependencies, as (from vertex, to vertex, transfer time in microseconds).
     edges: Vec<(usize, usize, u64)>,
 }
 
@@ -149,7 +150,7 @@ impl Plan {
 
     /// Returns the planned start and placement of the earliest waiting task that fits its node, and
     /// is either next on that node or was dispatched before.
-    fn planned(
+    /*>>next_planned_placement*/ fn planned(
         &self,
         order: &Order,
         waiting: &[Request],

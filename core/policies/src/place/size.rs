@@ -61,9 +61,7 @@ impl TaskOrder {
         if self.decreasing { self.window } else { 1 }
     }
 
-    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are
-    /// sorted by decreasing size relative to the largest node. Otherwise only the head of the queue
-    /// is tried, so a task that does not fit blocks those behind it.
+    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are sorted by decreasing dominant share, relative to the largest capacity of each resource on any node. Otherwise only the head of the queue is tried, so a task that does not fit blocks those behind it.
     pub fn task_indices(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
         let mut indices: Vec<usize> = (0..waiting.len().min(self.window())).collect();
         if self.decreasing {

@@ -41,10 +41,8 @@ impl Placer for WorstFit {
             let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
                 .inspect(|(free_share, id)| cx.note(*id, *free_share));
-            Some(Placement {
-                task,
-                node: scored.max_by_key(|(free_share, id)| (*free_share, Reverse(*id)))?.1,
-            })
+            let (_, node) = scored.max_by_key(|(free_share, id)| (*free_share, Reverse(*id)))?;
+Some(Placement { task, node })
         })
     }
 

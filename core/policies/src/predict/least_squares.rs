@@ -119,7 +119,7 @@ impl<const N: usize> LinearModel<N> {
     }
 
     /// Returns the coefficients θ, by back substitution.
-    pub fn theta(&self) -> [f64; N] {
+    /*>>coefficients*/ pub fn theta(&self) -> [f64; N] {
         let mut theta = [0.0; N];
         for row in (0..N).rev() {
             let solved_terms: f64 =

@@ -4,19 +4,19 @@ use super::Features;
 use switchyard_base::policy::{Param, ParamKind};
 
 /// The parameter that selects which tasks share a history.
-pub(super) const PER: Param = Param {
+/*>>HISTORY_SCOPE*/ pub(super) const PER: Param = Param {
     key: "per",
     help: "Scope of the history: per class, per tenant, or all tasks.",
     kind: ParamKind::Choice { options: &["class", "tenant", "all"], default: 0 },
 };
 
-// Indices among the options of `PER`.
+// Indices among the options of the `per` parameter.
 const PER_CLASS: usize = 0;
 const PER_TENANT: usize = 1;
 
 #[derive(Clone)]
 pub(super) struct PerScope<T> {
-    /// Index of the selected option of [`PER`].
+    /// Index of the selected option of the `per` parameter.
     scope: usize,
     states: Vec<T>,
 }

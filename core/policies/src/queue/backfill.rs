@@ -34,7 +34,7 @@ pub(super) struct Backfill {
     /// if it has no reservation.
     waiting: WaitList,
     /// Number of tasks at the front of the queue that get a reservation.
-    reservations: usize,
+    /*>>reservation_depth*/ reservations: usize,
     /// Number of waiting tasks that have searched for a reservation.
     reserved_count: usize,
     /// Index in `waiting` before which every task has searched for a reservation.
@@ -131,7 +131,7 @@ impl Backfill {
         }
     }
 
-    fn find_gap(&mut self, index: usize) {
+    /*>>reserve_earliest_slot*/ fn find_gap(&mut self, index: usize) {
         let Some(Waiting { item, slot }) = self.waiting.get(index) else { return };
         let Some(earlier) = self.plan.earliest_slot(item, *slot) else { return };
         match *slot {

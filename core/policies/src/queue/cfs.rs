@@ -54,7 +54,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 };
 
 /// The weight of nice 0.
-const NICE_0: i128 = 1_024;
+/*>>NICE_0_WEIGHT*/ const NICE_0: i128 = 1_024;
 
 /// Upper limit on virtual runtimes.
 const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
@@ -63,11 +63,10 @@ const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 struct Cfs {
     waiting: TaskHeap,
     /// Invariant: the sum of the weights of the waiting tasks.
-    weights: u64,
+    /*>>total_weight*/ weights: u64,
     latency: Duration,
     granularity: Duration,
-    /// The highest virtual runtime at which a task started running. No task that has been queued
-    /// since is below it.
+    /// The highest virtual runtime at which a task started a slice. New tasks and tasks that return from I/O are queued no lower than this.
     min_virtual_runtime: i64,
 }
 
@@ -87,7 +86,7 @@ impl Cfs {
 
     /// Returns a task's time slice: its weighted share of the latency against all waiting tasks,
     /// and at least the granularity.
-    fn share(&self, item: &Item) -> Duration {
+    /*>>time_slice*/ fn share(&self, item: &Item) -> Duration {
         let weight = u128::from(item.weight.max(1));
         let share = u128::from(self.latency.0) * weight / (weight + u128::from(self.weights));
         Duration(share as u64).max(self.granularity)
@@ -158,7 +157,8 @@ mod tests {
     use super::*;
     use crate::queue::one_worker::{format_bars, item, parse_policy, run};
 
-    fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
+    /// Creates tasks from (arrival, work, weight).
+    /*>>weighted_items*/ fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
         jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) })
             .collect()

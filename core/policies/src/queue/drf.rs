@@ -5,7 +5,7 @@
 //! and disk of the whole cluster. Equalising it is max-min fairness for several resources: no
 //! tenant does better with a 1/n part of the cluster, with what another has, or by asking for what
 //! it does not need. With `weighted`, shares are divided by the tenant's weight (section 4.3),
-//! which is that of the task that waits first in its queue.
+//! which is that of the first task in its queue, or with `reclaim` that of its latest arrival.
 //!
 //! The algorithm of the paper stops at the first task that does not fit; here its tenant is passed
 //! over until something changes, as Mesos does. Resources of which the cluster has none do not

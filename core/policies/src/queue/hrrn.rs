@@ -1,10 +1,6 @@
 //! Highest response ratio next: the task with the largest (wait + work) / work runs to completion.
 //!
-//! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of
-//! a waiting task is (time waited + length) / length. It starts at 1 and grows, fastest for short
-//! tasks, so short ones are preferred and none starves. Time waited is what has passed since the
-//! task's arrival less what it ran. Ties go to the earlier arrival, then to the lower id. The
-//! length is taken as known; there is no preemption.
+//! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of a waiting task is (time waited + length) / length. It starts at 1 and grows, fastest for short tasks, so short ones are preferred and none starves. Time waited is what has passed since the task's arrival less what it ran. Ties go to the earlier arrival, then to the lower ID. The length comes from the active predictor; there is no preemption.
 
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -30,7 +26,7 @@ struct Hrrn {
 
 /// The order by response ratio. Ratios are linear in time, so two of them cross at most once.
 #[derive(Clone)]
-struct Ratio;
+/*>>ResponseRatioOrder*/ struct Ratio;
 
 impl KineticOrder for Ratio {
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
@@ -42,7 +38,7 @@ impl KineticOrder for Ratio {
 /// Returns the earliest time at which `behind` may overtake `ahead`. A ratio grows at the rate 1 /
 /// length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time from
 /// which a task counts as waiting.
-fn overtakes(now: Time, behind: &Item, ahead: &Item) -> Time {
+/*>>overtake_time*/ fn overtakes(now: Time, behind: &Item, ahead: &Item) -> Time {
     let waits_from = |item: &Item| item.arrival + item.done;
     let from = waits_from(behind);
     let ahead_from = waits_from(ahead);

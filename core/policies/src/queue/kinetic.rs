@@ -58,7 +58,7 @@ impl<O: KineticOrder> KineticTournament<O> {
         self.winner(now).map(|index| self.take(index))
     }
 
-    /// Removes `task`. This takes linear time, but is only needed after failures.
+    /// Removes `task`. This takes linear time.
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
         let index = self.waiting.iter().position(|item| item.task == task)?;
         Some(self.take(index))

@@ -13,7 +13,7 @@ use switchyard_base::ids::TaskId;
 /// Maximum number of levels that a mark can encode.
 pub(super) const LEVELS_MAX: i64 = 64;
 /// Maximum number of used slices on one level that a mark can encode.
-pub(super) const SPENT_MAX: i64 = 65_535;
+/*>>SLICES_SPENT_MAX*/ pub(super) const SPENT_MAX: i64 = 65_535;
 pub(super) const TURN_MAX: i64 = (1 << (TURN_BITS - 1)) - 1;
 
 const TURN_BITS: u32 = 40;
@@ -36,7 +36,8 @@ impl LevelPosition {
         Self {
             level: (fields >> SPENT_BITS) as usize,
             slices_spent: fields & SPENT_MAX,
-            turn: item.mark << (64 - TURN_BITS) >> (64 - TURN_BITS),
+            // The two shifts sign-extend the turn.
+turn: item.mark << (64 - TURN_BITS) >> (64 - TURN_BITS),
         }
     }
 
@@ -52,7 +53,7 @@ impl LevelPosition {
 }
 
 /// Returns the level encoded in a key whose measure is [`switchyard_base::policy::Measure::Level`].
-pub fn level_of(key: i64) -> i64 {
+/*>>level_of_key*/ pub fn level_of(key: i64) -> i64 {
     key >> TURN_BITS
 }
 
@@ -65,7 +66,7 @@ pub(super) struct Levels {
 struct Level {
     /// Invariant: sorted by the turn in each task's mark.
     waiting: VecDeque<Item>,
-    /// Invariant: every turn ever assigned lies in `head + 1..=tail`.
+    /// Lower bound of the level's turns. Invariant: every turn assigned since a boost last emptied the level lies in `head + 1..=tail`.
     head: i64,
     tail: i64,
 }
@@ -138,7 +139,7 @@ impl Levels {
     /// Moves all tasks to the end of the highest level, the lowest level first, and gives each a
     /// fresh slice. Returns by how much that moved the turns of each level, those of tasks that run
     /// included.
-    pub fn raise_all(&mut self) -> Vec<i64> {
+    /*>>boost_all*/ pub fn raise_all(&mut self) -> Vec<i64> {
         let mut shifts = vec![0; self.levels.len()];
         let mut highest = std::mem::take(&mut self.levels[0]);
         for item in &mut highest.waiting {
@@ -156,7 +157,7 @@ impl Levels {
 }
 
 /// Returns `item` moved to the highest level, with a fresh slice and its turn moved by `shift`.
-pub(super) fn raised(item: &Item, shift: i64) -> Item {
+/*>>boosted_item*/ pub(super) fn raised(item: &Item, shift: i64) -> Item {
     let turn = LevelPosition::from_item(item).turn + shift;
     Item {
         mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(),

@@ -59,9 +59,9 @@ struct Lottery {
     /// The tickets of the waiting tasks. Each task has as many as its weight.
     tickets: Tickets,
     quantum: Duration,
-    recorded: Arc<[i64]>,
+    /*>>recorded_draws*/ recorded: Arc<[i64]>,
     /// Number of recorded draws that have been consumed.
-    used: usize,
+    /*>>draws_used*/ used: usize,
     rng: Rng,
     /// The draw for the next quantum, once it has been made.
     draw: Option<u64>,
@@ -156,7 +156,8 @@ mod tests {
     use crate::queue::one_worker::{item, parse_policy, run};
     use crate::queue::{Item, one_worker};
 
-    fn weighted(jobs: &[(u64, u32)]) -> Vec<Item> {
+    /// Creates tasks from (work, weight).
+    /*>>weighted_items*/ fn weighted(jobs: &[(u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
         jobs.map(|(&(work, weight), id)| Item { weight, ..item(id, 0, work, 0) }).collect()
     }

@@ -6,7 +6,7 @@
 //! tenant can gain except at the cost of one that has no more. Tenants with small demands get what
 //! they want, and the others share the rest by weight. Only processors count, like time on whole
 //! machines in other systems; see dominant resource fairness for several resources. A tenant's
-//! weight is that of the first task in its queue. With `reclaim`, each tenant's weighted share is
+//! weight is that of the first task in its queue. With `reclaim`, it is that of its latest arrival, and each tenant's weighted share is
 //! guaranteed. Other minimum shares and hierarchies of tenants are not modelled.
 
 use super::QueueDiscipline;
@@ -29,6 +29,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     ],
     build: |values| {
         TenantQueues::boxed(
+            // CPU is counted in thousandths, so the share is a number of processors.
             |&[cpu, ..], _total| Share { numerator: cpu, denominator: 1_000 },
             values.by_key(ENTRY.params),
         )
@@ -41,7 +42,7 @@ mod tests {
 
     /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks,
     /// weight).
-    fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
+    /*>>processors_held*/ fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
         let demand = |(tenant, (tasks, weight)): (usize, &(usize, u32))| {
             vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks]
         };

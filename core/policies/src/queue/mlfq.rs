@@ -17,10 +17,7 @@
 //!   of the highest level, the lowest level first, with a fresh slice and allotment; running tasks
 //!   and those in I/O get both too.
 //!
-//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted
-//! task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or
-//! `sjf_levels` has no quantum: a task leaves it only when it is done, and is interrupted only by
-//! higher levels. An SJF level runs the least remaining work first.
+//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or `sjf_levels` has no quantum: a task leaves it only when it is done or boosted, and is interrupted only by higher levels. An SJF level runs the least remaining work first.
 //!
 //! If a list of quanta or allotments is shorter than the number of levels, its last entry applies
 //! to the rest. An empty list means the default, and extra entries are ignored. Under late binding,
@@ -156,7 +153,7 @@ struct Mlfq {
     /// The SJF levels, highest first, each with its tasks. These levels are empty in `waiting`.
     sjf_levels: Vec<(usize, TaskHeap<i64>)>,
     /// The discipline of each level.
-    order: Vec<LevelDiscipline>,
+    /*>>disciplines*/ order: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
     allotment: Vec<i64>,
     /// Interval between priority boosts; zero disables them.
@@ -199,7 +196,8 @@ impl Mlfq {
     /// Returns the index in `sjf_levels` of the level that runs next, if it is an SJF level.
     fn next_sjf_level(&self) -> Option<usize> {
         let index = self.sjf_levels.iter().position(|(_, tasks)| tasks.len() > 0)?;
-        let is_higher = |other: &Item| self.sjf_levels[index].0 < self.position_of(other).level;
+        let (sjf_level, _) = &self.sjf_levels[index];
+let is_higher = |other: &Item| *sjf_level < self.position_of(other).level;
         self.waiting.first().is_none_or(is_higher).then_some(index)
     }
 
@@ -236,12 +234,16 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
-        self.next_sjf_level().map_or(self.waiting.first(), |index| self.sjf_levels[index].1.first())
+        self.next_sjf_level().map_or(self.waiting.first(), |index| {
+let (_, tasks) = &self.sjf_levels[index];
+tasks.first()
+})
     }
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let Some(index) = self.next_sjf_level() else { return self.waiting.pop() };
-        let item = self.sjf_levels[index].1.pop()?;
+        let (_, tasks) = &mut self.sjf_levels[index];
+let item = tasks.pop()?;
         Some(Item {
             mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::from_item(&item) }
                 .to_mark(),
@@ -345,7 +347,7 @@ mod tests {
     use crate::queue::one_worker::gantt;
 
     #[test]
-    fn a_long_task_sinks_and_a_short_arrival_runs_at_once() {
+    fn long_task_is_demoted_and_a_short_arrival_runs_at_once() {
         let policy = r#"{"mlfq": {"quantum": "10us"}}"#;
         assert_eq!(gantt(policy, "0,180 100,20"), "P1 0-100 P2 100-120 P1 120-200");
     }

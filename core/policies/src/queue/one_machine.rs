@@ -24,7 +24,7 @@ pub(crate) fn gantt_with_memory(policy: &str, processors: u32, memory: u32, jobs
 }
 
 /// Returns the reserved start of each waiting job after the last arrival, in queue order.
-pub(crate) fn promised_starts(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
+/*>>reserved_starts*/ pub(crate) fn promised_starts(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
     let mut harness = Harness::new(policy, processors, 0, jobs);
     while !harness.arrivals.is_empty() {
         harness.step();
@@ -84,7 +84,7 @@ impl Harness {
         true
     }
 
-    fn start(&mut self) -> bool {
+    /*>>start_next_task*/ fn start(&mut self) -> bool {
         let now = Time(self.now);
         let held: Vec<_> = self.running.iter().map(|(held, _)| *held).collect();
         self.queue.watch(now, &Cluster { machines: &[self.machine], held: &held });

@@ -54,7 +54,7 @@ pub(crate) fn parse_policy(policy: &str) -> QueuePolicy {
     QueuePolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap())
 }
 
-pub(crate) fn item(id: u32, arrival: u64, work: u64, priority: i32) -> Item {
+/*>>queue_item*/ pub(crate) fn item(id: u32, arrival: u64, work: u64, priority: i32) -> Item {
     Item {
         task: TaskId(id),
         arrival: Time(arrival),
@@ -76,7 +76,7 @@ pub(crate) fn item(id: u32, arrival: u64, work: u64, priority: i32) -> Item {
 }
 
 /// Runs `items` to completion.
-pub(crate) fn run(queue: &mut dyn QueueDiscipline, items: &[Item]) -> Vec<Bar> {
+/*>>run_to_completion*/ pub(crate) fn run(queue: &mut dyn QueueDiscipline, items: &[Item]) -> Vec<Bar> {
     run_with_io(queue, items, &vec![(0, 0); items.len()])
 }
 
@@ -115,8 +115,8 @@ struct Worker<'a> {
     running: Option<Running>,
     /// The tasks doing I/O, each with its end time, in the order in which they blocked.
     blocked: VecDeque<(u64, Item)>,
-    boost: Option<Time>,
-    last: Option<TaskId>,
+    /*>>next_boost*/ boost: Option<Time>,
+    /*>>last_task*/ last: Option<TaskId>,
     bars: Vec<Bar>,
 }
 
@@ -216,7 +216,8 @@ impl Worker<'_> {
         let mut item = self.stop(now);
         if !item.remaining.is_zero() {
             self.queue.block(&mut item);
-            self.blocked.push_back((now + self.ios[item.task.index()].1, item));
+            let (_, io_length) = self.ios[item.task.index()];
+self.blocked.push_back((now + io_length, item));
         }
     }
 
@@ -247,7 +248,7 @@ impl Worker<'_> {
         let is_switch = self.last.is_some_and(|last| last != item.task);
         let start = if is_switch { now + self.queue.context_switch().0 } else { now };
         let slice_end = self.queue.slice(&item).map_or(u64::MAX, |slice| start + slice.0);
-        let io_interval = self.ios[item.task.index()].0;
+        let (io_interval, _) = self.ios[item.task.index()];
         let done = item.work.0 - item.remaining.0;
         let io_at = done
             .checked_div(io_interval)

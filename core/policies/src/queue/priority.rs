@@ -15,9 +15,7 @@
 //! - `preempted_to_back`: a preempted task goes to the end of its number's queue, as any other that
 //!   joins it.
 //!
-//! Without a quantum ties go to the earlier arrival, then to the lower id. With one, each number
-//! has a queue of its own: a task whose quantum is over goes to its end, a preempted one to its
-//! head with a fresh quantum. Priority inheritance is left out: tasks hold no locks.
+//! `preempted_to_back` applies only with `preemptive`. Without it and without a quantum, ties go to the earlier arrival, then to the lower ID. Otherwise each number has a queue of its own: a task whose quantum is over goes to its end, and by default a preempted one goes to its head with a fresh quantum. Priority inheritance is left out: tasks hold no locks.
 
 mod aging;
 mod search_tree;
@@ -185,9 +183,7 @@ impl QueueDiscipline for Priority {
         }
     }
 
-    /// Returns the priority number minus the aging credit. A waiting task has a `mark` of 0 and its
-    /// current credit. A running task keeps the credit that it started with, stored in `mark`
-    /// plus 1.
+    /// Returns the priority number, negated with `larger_first`, minus the aging credit. A waiting task has a `mark` of 0 and its current credit. A running task keeps the credit that it started with, and its `mark` is that credit plus 1.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let credit = match (&self.waiting, item.mark) {
             (Waiting::Fixed(_), 0) => 0,

@@ -1,9 +1,7 @@
 //! Shortest job first: whenever a worker is free, the waiting task with the least work runs to
 //! completion.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it
-//! shortest process next. Ties go to the earlier arrival, then to the lower id. The work is taken
-//! as known: guessing it from past tasks is left out.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it shortest process next. Ties go to the earlier arrival, then to the lower ID. A task's work comes from the active predictor, which by default knows it exactly.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, NEXT_BURST};

@@ -1,10 +1,6 @@
 //! Shortest remaining time first: the task with the least work left runs, at every moment.
 //!
-//! Schrage, *A Proof of the Optimality of the Shortest Remaining Processing Time Discipline*
-//! (1968): no discipline has a smaller mean turnaround on one worker. An arrival preempts only when
-//! its work is strictly less than what is left of the running task; a preempted task is requeued by
-//! its remaining work. Ties go to the earlier arrival, then to the lower id. The work is taken as
-//! known.
+//! Schrage, *A Proof of the Optimality of the Shortest Remaining Processing Time Discipline* (1968): no discipline has a smaller mean turnaround on one worker. An arrival preempts only when its work is strictly less than what is left of the running task; a preempted task is requeued by its remaining work. Ties go to the earlier arrival, then to the lower ID. A task's work comes from the active predictor, which by default knows it exactly.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, NEXT_BURST};

@@ -1,12 +1,6 @@
 //! Stride scheduling: a deterministic lottery. The task with the lowest pass runs next.
 //!
-//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided
-//! by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass
-//! grows by its stride. So for any two tasks over any interval, each is within one quantum of its
-//! proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*,
-//! chapter 9. A task that stops within its quantum pays for the part that it ran. A new task, or
-//! one returning from I/O, joins at the pass of the most recently started task, so it cannot save
-//! up credit. Ticket transfers and changes are not modelled.
+//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass grows by its stride. So for any two tasks over any interval, each is within one quantum of its proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*, chapter 9. A task that stops within its quantum pays for the part that it ran. A new task joins at the highest pass at which any task has started a quantum, and one returning from I/O at the larger of that and its own, so neither can save up credit. Ticket transfers and changes are not modelled.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
@@ -56,7 +50,7 @@ struct Stride {
     quantum: Duration,
     stride_numerator: i64,
     /// The highest pass at which a task started running.
-    pass: i64,
+    /*>>global_pass*/ pass: i64,
 }
 
 impl Stride {
@@ -133,7 +127,8 @@ mod tests {
     use crate::queue::Item;
     use crate::queue::one_worker::{format_bars, item, parse_policy, run};
 
-    fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
+    /// Creates tasks from (arrival, work, weight).
+    /*>>weighted_items*/ fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
         jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) })
             .collect()

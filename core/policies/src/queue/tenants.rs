@@ -53,7 +53,7 @@ pub(super) struct TenantQueues {
     reclaims: bool,
     /// The state of each tenant, by tenant index.
     tenants: Vec<Tenant>,
-    waiting: usize,
+    /*>>waiting_count*/ waiting: usize,
     machines: Vec<Machine>,
     total: Amounts,
     /// Index of the tenant whose first task runs next.
@@ -95,9 +95,7 @@ impl TenantQueues {
         &mut self.tenants[index]
     }
 
-    /// Returns the share of the task's tenant, divided by the task's weight. With reclaiming, the
-    /// tenant's single weight is used instead; otherwise two tenants could preempt each other for
-    /// ever.
+    /// Returns the share of the task's tenant, divided by the task's weight if `weighted` is set. With reclaiming, the tenant's single weight is used instead; otherwise two tenants could preempt each other for ever.
     fn share(&self, item: &Item) -> Share {
         let tenant = self.tenants.get(item.tenant.index());
         let weight = tenant.filter(|_| self.reclaims).map_or(item.weight, |tenant| tenant.weight);
@@ -109,7 +107,7 @@ impl TenantQueues {
         self.weigh(held, self.tenants[tenant].weight)
     }
 
-    fn weigh(&self, held: &Amounts, weight: u32) -> Share {
+    /*>>weighted_share*/ fn weigh(&self, held: &Amounts, weight: u32) -> Share {
         let Share { numerator, denominator } = (self.share_of)(held, &self.total);
         Share {
             numerator,
@@ -128,7 +126,7 @@ impl TenantQueues {
         indices.into_iter().map(|index| cluster.held[index]).collect()
     }
 
-    fn choose(&self) -> Option<usize> {
+    /*>>choose_tenant*/ fn choose(&self) -> Option<usize> {
         let fits = |item: &Item| {
             self.machines.iter().any(|machine| machine.up && machine.free.fits(&item.demand))
         };
@@ -227,6 +225,6 @@ impl QueueDiscipline for TenantQueues {
     }
 }
 
-fn add(a: &Amounts, b: &Amounts) -> Amounts {
+/*>>add_amounts*/ fn add(a: &Amounts, b: &Amounts) -> Amounts {
     [a[0] + b[0], a[1] + b[1], a[2] + b[2]]
 }

@@ -6,6 +6,7 @@
 
 use switchyard_base::ids::TaskId;
 
+/// Number of hexadecimal digits in a task ID, and so the depth of the trie.
 const DIGITS: u32 = 8;
 
 #[derive(Clone)]
@@ -30,6 +31,7 @@ impl Default for Tickets {
     }
 }
 
+/// Returns the hexadecimal digit of `holder` at `depth`, where depth 0 is the most significant.
 fn digit(holder: TaskId, depth: u32) -> usize {
     (holder.0 >> (4 * (DIGITS - 1 - depth))) as usize & 15
 }

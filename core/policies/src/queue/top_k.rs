@@ -1,15 +1,14 @@
-//! Top-k selection from a queue that lists its tasks in any order: one pass, keeping at most 2k
-//! tasks.
+//! Top-k selection from a queue that lists its tasks in any order: one pass, pruning to k tasks whenever more than 2k are kept.
 
 use super::Item;
 use switchyard_base::order::{QueueKey, Sort as _};
 
 /// A function that visits waiting tasks until one satisfies a predicate, like
 /// [`super::QueueDiscipline::any`].
-type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
+/*>>VisitTasks*/ type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
 
 /// Returns the first `count` tasks, ordered by key, arrival and ID.
-pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<Item> {
+/*>>smallest_by_key*/ pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<Item> {
     let prune = |best: &mut Vec<(QueueKey, Item)>| {
         best.order_by_key(|(sort_key, _)| *sort_key);
         best.truncate(count);

@@ -71,12 +71,12 @@ impl Packing {
     }
 
     /// Returns the number of nodes in use.
-    pub fn nodes(&self) -> usize {
+    /*>>node_count*/ pub fn nodes(&self) -> usize {
         self.free.len()
     }
 
     /// Returns the number of packed pods.
-    pub fn pods(&self) -> u64 {
+    /*>>pod_count*/ pub fn pods(&self) -> u64 {
         self.pods
     }
 
@@ -93,7 +93,7 @@ impl Packing {
 
 /// The scale-up that one node pool could provide.
 #[derive(Clone, Debug)]
-pub struct Offer {
+/*>>ScaleUpOption*/ pub struct Offer {
     /// The pool's new nodes, with the pods packed into them.
     pub packing: Packing,
     /// The pool's priority.

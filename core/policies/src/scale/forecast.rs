@@ -26,8 +26,8 @@ impl Forecast {
         Self { lead, season, samples: Vec::new() }
     }
 
-    /// Records the current `load` and returns the forecast, which is at least 0.
-    pub fn next(&mut self, load: f64) -> f64 {
+    /// Records the current `load` and returns the forecast, which is at least 0. Until there are enough samples for a season or a trend line, it returns `load` itself.
+    /*>>record_and_forecast*/ pub fn next(&mut self, load: f64) -> f64 {
         if self.samples.len() >= self.season.map_or(0, |season| season + 1).max(FIT_SAMPLES) {
             self.samples.remove(0);
         }

@@ -9,7 +9,7 @@ use switchyard_base::clock::{Duration, Time};
 
 /// The settings of the scale-down rule.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Rule {
+/*>>ScaleDownRule*/ pub struct Rule {
     /// Utilisation below which a node may be unneeded. A node at exactly this share is needed.
     pub threshold: f64,
     /// Time for which a node must be unneeded before it is removed.
@@ -39,12 +39,12 @@ pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
 
 /// The time since which a node has been unneeded at every check, if it is unneeded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Unneeded(Option<Time>);
+/*>>UnneededSince*/ pub struct Unneeded(Option<Time>);
 
 impl Rule {
     /// Checks a node, updates `since`, and returns whether the node may be removed. `is_movable` is
     /// called only if the node is below the threshold.
-    pub fn observe(
+    /*>>check_removable*/ pub fn observe(
         &self,
         since: &mut Unneeded,
         (now, last_add): (Time, Option<Time>),

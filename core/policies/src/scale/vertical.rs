@@ -10,12 +10,12 @@
 use switchyard_base::clock::Time;
 
 /// The share that is added to each percentile by default.
-pub const MARGIN: f64 = 0.15;
+/*>>DEFAULT_MARGIN*/ pub const MARGIN: f64 = 0.15;
 /// The default minimum recommendation for a pod, in thousandths of a processor.
-pub const MINIMUM: f64 = 25.0;
+/*>>DEFAULT_MIN_MILLICORES*/ pub const MINIMUM: f64 = 25.0;
 /// Ratio between the upper bounds of consecutive histogram buckets. The first bucket ends at 1.
-const GROWTH: f64 = 1.05;
-const DAY: f64 = 86_400.0;
+/*>>BUCKET_RATIO*/ const GROWTH: f64 = 1.05;
+/*>>SECONDS_PER_DAY*/ const DAY: f64 = 86_400.0;
 /// Sampling rate of a full history: one sample per minute.
 const SAMPLES_PER_DAY: f64 = 1_440.0;
 
@@ -42,6 +42,7 @@ pub fn recommend(
     minimum: f64,
 ) -> Recommendation {
     let [p50, p90, p95] = percentiles.map(|usage| usage * (1.0 + margin));
+    // 0.001 days is the confidence multiplier that Kubernetes uses for the lower bound.
     let uncertainty = 1.0 + 0.001 / confidence;
     Recommendation {
         target: p90.max(minimum),
@@ -52,7 +53,7 @@ pub fn recommend(
 
 /// The decaying histogram of a service's usage, in thousandths of a processor.
 #[derive(Clone, Debug, Default)]
-pub struct History {
+/*>>UsageHistogram*/ pub struct History {
     /// The weight of each bucket, as of the last sample.
     weights: Vec<f64>,
     /// The times of the first and the last sample.

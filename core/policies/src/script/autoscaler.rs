@@ -71,6 +71,7 @@ impl ScriptedAutoscaler {
         let value = self.runner.call("replicas", vec![record], self.rng.bits())?.value;
         let replicas =
             self.runner.require_number("replicas", &value, f64::NEG_INFINITY, "a number")?;
-        Some(u32::from(libm::ceil(replicas) as u16))
+        // The cast saturates, so the result is between 0 and 65,535.
+Some(u32::from(libm::ceil(replicas) as u16))
     }
 }

@@ -37,6 +37,7 @@ impl Balancer for ScriptedBalancer {
             records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
         let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
         let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
+            // The first field of a node's record is its name.
             Datum::Record(RecordKind::Node, mut fields) => fields.swap_remove(0),
             other => other,
         };

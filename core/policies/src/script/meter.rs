@@ -35,7 +35,7 @@ thread_local! {
 }
 
 /// Starts a step whose scripts may execute `operations_allowed` operations.
-pub fn start(operations_allowed: u64) {
+/*>>start_step*/ pub fn start(operations_allowed: u64) {
     METER.set(Some(Meter {
         operations_allowed,
         operations_spent: 0,
@@ -45,7 +45,7 @@ pub fn start(operations_allowed: u64) {
 }
 
 /// Ends the step and returns its measurements.
-pub fn stop(at: Time) -> MeterReading {
+/*>>finish_step*/ pub fn stop(at: Time) -> MeterReading {
     let Some(Meter { operations_spent, failed, printed, .. }) = METER.take() else {
         return MeterReading::default();
     };
@@ -73,7 +73,7 @@ pub fn meter_separately<T>(operations_allowed: u64, inspect: impl FnOnce() -> T)
 }
 
 /// Counts `operations`, and returns whether the step is still within its budget.
-pub(super) fn spend(operations: u64) -> bool {
+/*>>charge_operations*/ pub(super) fn spend(operations: u64) -> bool {
     METER.with_borrow_mut(|meter| {
         meter.as_mut().is_none_or(|meter| {
             meter.operations_spent += operations;
@@ -82,8 +82,8 @@ pub(super) fn spend(operations: u64) -> bool {
     })
 }
 
-/// Records a script's printed lines. Returns `false` outside a step, where they are discarded.
-pub(super) fn print(role: Role, lines: &[String]) -> bool {
+/// Records a script's printed lines. Returns `false` outside a step and while a view is built, where they are discarded.
+/*>>record_printed*/ pub(super) fn print(role: Role, lines: &[String]) -> bool {
     METER.with_borrow_mut(|meter| {
         let Some(Meter { printed: Some(printed), .. }) = meter else { return false };
         printed.extend(
@@ -93,7 +93,7 @@ pub(super) fn print(role: Role, lines: &[String]) -> bool {
     })
 }
 
-pub(super) fn fail(role: Role, fault: Fault) {
+/*>>record_fault*/ pub(super) fn fail(role: Role, fault: Fault) {
     METER.with_borrow_mut(|meter| {
         if let Some(meter) = meter {
             meter.failed.get_or_insert((role, fault));

@@ -5,7 +5,7 @@ use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 /// An argument, a field or a function that a script can use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Name {
+/*>>ScriptIdentifier*/ pub struct Name {
     /// The name as written in a script, such as `task.work`.
     pub name: &'static str,
     /// A short description.

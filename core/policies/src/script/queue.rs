@@ -43,8 +43,7 @@ struct ScriptedQueue {
     /// The last time passed to the queue. `remove` uses it because it has no `now` argument.
     latest: Time,
     reads_now: bool,
-    /// Time at which the oldest key in `waiting` was computed; `None` if state that a key read has
-    /// been edited since.
+    /// Time at which all keys in `waiting` were last recomputed; `None` before the first `peek`, or if state that a key read has been edited since.
     keyed_at: Option<Time>,
 }
 
@@ -76,7 +75,7 @@ impl ScriptedQueue {
     }
 
     /// Computes a task's key. Also returns the call's result, which lists what the key depends on.
-    fn compute(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
+    /*>>compute_key*/ fn compute(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
         let returned = self.runner.call_pure("key", self.arguments(now, item))?;
         let encode = |value: &Datum, expected: &str| {
             let number = self.runner.require_number("key", value, f64::NEG_INFINITY, expected)?;
@@ -109,14 +108,15 @@ impl ScriptedQueue {
         let Some((key, returned)) = self.compute(now, &item) else {
             return self.waiting.push_by_arrival(Key::default(), item);
         };
-        self.reads_now |= returned.read_last;
+        // `now` is the last argument of `key`.
+self.reads_now |= returned.read_last;
         if let Some(key_reads) = &mut self.key_reads {
             key_reads.insert(item.mark, returned.reads);
         }
         self.waiting.push_by_arrival(key, item);
     }
 
-    fn is_current(&self, now: Time) -> bool {
+    /*>>keys_are_current*/ fn is_current(&self, now: Time) -> bool {
         self.keyed_at.is_some_and(|at| at == now || !self.reads_now)
     }
 

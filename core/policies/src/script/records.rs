@@ -1,8 +1,7 @@
 //! Conversion of tasks and nodes to the records that a script sees, with fields in the order of
 //! [`RecordKind::fields`].
 //!
-//! Times are seconds. Every quantity is a real number, counts too: Rhai rounds the quotient of
-//! whole numbers down.
+//! Times are seconds. Every quantity is a real number, counts too, because Rhai truncates the quotient of integers. Only IDs and `task.turn` are integers.
 
 use super::Script;
 use crate::balance::{NodeState, Request};
@@ -16,13 +15,13 @@ pub fn seconds(micros: u64) -> Datum {
     Datum::Real((micros as f64 / 1e6).min(NEVER))
 }
 
-fn units(thousandths: impl Into<u64>) -> Datum {
+/*>>from_thousandths*/ fn units(thousandths: impl Into<u64>) -> Datum {
     Datum::Real(thousandths.into() as f64 / 1e3)
 }
 
 /// Returns the record of a queued task with the sequence number `turn`. Its routing key is `()`,
 /// because queues do not have it.
-pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
+/*>>task_record*/ pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
     keyed_task(script, item, turn, Datum::Unit)
 }
 
@@ -78,7 +77,7 @@ pub(super) fn request_record(
 }
 
 /// Returns the record of a node.
-pub fn node(node: &NodeState) -> Datum {
+/*>>node_record*/ pub fn node(node: &NodeState) -> Datum {
     let fields = vec![
         Datum::Text(node.name.to_string()),
         Datum::Real(node.active.into()),
@@ -95,7 +94,7 @@ pub fn node(node: &NodeState) -> Datum {
     Datum::Record(RecordKind::Node, fields)
 }
 
-/// Formats a field in script syntax, rounded to 3 decimals.
+/// Formats a number, rounded to 3 decimals, or a shortened text in script syntax. Any other value gives an empty string.
 pub fn format_field(field: &Datum) -> String {
     match field {
         Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),

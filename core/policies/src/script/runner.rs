@@ -25,7 +25,7 @@ pub(super) struct Runner {
     /// Whether the lines printed by the top-level code have yet to be recorded.
     has_pending_output: Cell<bool>,
     /// The line that produced the last return value, for the error if that value is rejected.
-    returned_at: Cell<u32>,
+    /*>>return_line*/ returned_at: Cell<u32>,
 }
 
 /// Compiles a script, and checks that it has the functions of its role.
@@ -75,14 +75,14 @@ impl Runner {
         let mut outline = compile(role, script);
         let initial_state = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
         let state = Some(State::new(initial_state.unwrap_or_default()));
-        let is_new = Cell::new(true);
+        let has_pending_output = Cell::new(true);
         let returned_at = Cell::new(0);
         Self {
             role,
             script: script.clone(),
             outline: Arc::new(outline),
             state,
-            has_pending_output: is_new,
+            has_pending_output,
             returned_at,
         }
     }
@@ -91,7 +91,7 @@ impl Runner {
         self.line(function).is_some()
     }
 
-    fn line(&self, function: &str) -> Option<u32> {
+    /*>>definition_line*/ fn line(&self, function: &str) -> Option<u32> {
         Some(
             self.outline
                 .as_ref()

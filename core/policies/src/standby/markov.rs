@@ -7,7 +7,7 @@ pub const YEAR_MINUTES: f64 = 525_960.0;
 /// A redundant service with exponential times, whose spares take over at once. Rates are in any one
 /// unit of time.
 #[derive(Clone, Copy, Debug)]
-pub struct Chain {
+/*>>AvailabilityChain*/ pub struct Chain {
     /// Number of units that must work for the service to be up.
     pub needed: u32,
     /// Number of spare units.
@@ -26,7 +26,7 @@ pub struct Chain {
 
 impl Chain {
     /// Returns the share of time in which more than `units` units are down.
-    pub fn more_down_than(&self, units: u32) -> f64 {
+    /*>>probability_more_down_than*/ pub fn more_down_than(&self, units: u32) -> f64 {
         if self.repair_rate(1) == 0.0 {
             return 1.0;
         }

@@ -26,7 +26,7 @@ pub(super) struct Plan {
     profiles: Vec<AvailabilityProfile>,
     /// The resources that are free when no task runs, for each profile.
     capacities: Vec<Amounts>,
-    held: Vec<RunningTask>,
+    /*>>running*/ held: Vec<RunningTask>,
     now: Time,
     /// The largest free amount of each resource in any interval released since this was last taken;
     /// `None` if nothing was released.
@@ -34,7 +34,7 @@ pub(super) struct Plan {
 }
 
 /// Amounts large enough for any task.
-const EVERYTHING: Amounts = [u32::MAX as i64 - 1; 3];
+/*>>UNLIMITED_AMOUNTS*/ const EVERYTHING: Amounts = [u32::MAX as i64 - 1; 3];
 
 /// A running task.
 #[derive(Clone, Copy, PartialEq)]
@@ -48,7 +48,7 @@ struct RunningTask {
 impl Plan {
     /// Updates the plan from `cluster`. Returns `false` if the machines have changed, in which case
     /// the plan is rebuilt without reservations.
-    pub fn observe(&mut self, now: Time, cluster: &Cluster) -> bool {
+    /*>>sync_with_cluster*/ pub fn observe(&mut self, now: Time, cluster: &Cluster) -> bool {
         let mut capacities = Vec::with_capacity(self.profiles.len());
         let mut same_machines = true;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
@@ -145,7 +145,7 @@ impl Plan {
     }
 
     /// Returns whether some machine has more reserved at some time than will be free.
-    pub fn is_overdrawn(&self) -> bool {
+    /*>>is_overcommitted*/ pub fn is_overdrawn(&self) -> bool {
         self.profiles.iter().any(AvailabilityProfile::is_overdrawn)
     }
 
@@ -198,7 +198,7 @@ impl Plan {
     }
 
     /// Moves a reservation to an earlier slot. The overlap of the two slots is left unchanged.
-    pub fn shift(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
+    /*>>move_reservation*/ pub fn shift(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
         let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else {
             return;
         };
@@ -211,7 +211,7 @@ impl Plan {
     }
 
     /// Records that a task starts running in its reserved slot.
-    pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
+    /*>>record_start*/ pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
             self.held.push(RunningTask {
                 task: item.task,

@@ -14,7 +14,7 @@ pub(super) type Amounts = [i64; 3];
 
 /// Maximum number of steps before a block is split. Neighbours with at most half as many together
 /// are merged.
-const BLOCK_MAX: usize = 32;
+/*>>BLOCK_STEPS_MAX*/ const BLOCK_MAX: usize = 32;
 
 #[inline]
 pub(super) fn fits(free: &Amounts, need: &Amounts) -> bool {
@@ -30,11 +30,10 @@ pub(super) struct AvailabilityProfile {
     pub node: NodeId,
     /// The machine's speed, in thousandths.
     pub speed: u32,
-    /// Invariant: never empty, and no block is. Steps ascend; the first is now, the last goes on
-    /// for ever.
+    /// The blocks of steps. Invariant: neither this list nor any block is empty. Steps ascend in time; the first begins now, and the last never ends.
     blocks: Vec<Block>,
     /// Start time of each block's first step.
-    begins: Vec<Time>,
+    /*>>block_starts*/ begins: Vec<Time>,
     bounds: WindowBounds,
 }
 
@@ -102,7 +101,7 @@ impl AvailabilityProfile {
     }
 
     /// Returns whether more is reserved at some time than will be free.
-    pub fn is_overdrawn(&self) -> bool {
+    /*>>is_overcommitted*/ pub fn is_overdrawn(&self) -> bool {
         self.blocks.iter().any(|block| !fits(&block.range().min, &[0; 3]))
     }
 
@@ -187,7 +186,7 @@ impl AvailabilityProfile {
     }
 
     /// Splits the step at `index` so that a step begins at `at`, and returns that step's index.
-    fn cut(&mut self, index: StepIndex, at: Time) -> StepIndex {
+    /*>>split_step*/ fn cut(&mut self, index: StepIndex, at: Time) -> StepIndex {
         let step = *self.step(index);
         if step.at == at {
             return index;
@@ -211,7 +210,7 @@ impl AvailabilityProfile {
     }
 
     /// Removes the step at `index` if it equals its predecessor in the same block.
-    fn join(&mut self, index: StepIndex) {
+    /*>>merge_with_previous*/ fn join(&mut self, index: StepIndex) {
         let steps = &mut self.blocks[index.block].steps;
         if (1..steps.len()).contains(&index.step)
             && steps[index.step].free == steps[index.step - 1].free
@@ -221,7 +220,7 @@ impl AvailabilityProfile {
     }
 
     /// Splits a block that has grown, or merges one that has shrunk with the next.
-    fn balance(&mut self, block: usize) {
+    /*>>rebalance_block*/ fn balance(&mut self, block: usize) {
         let count = self.blocks[block].steps.len();
         if count > BLOCK_MAX {
             let rest = self.blocks[block].steps.split_off(BLOCK_MAX / 2);
@@ -271,6 +270,6 @@ impl FreeSpan {
     /// Returns whether a task with this `need` can run from now until `end`.
     pub fn fits(&self, need: &Amounts, end: Time) -> bool {
         let until_end = self.0.partition_point(|(from, _)| *from < end);
-        until_end > 0 && fits(&self.0[until_end - 1].1, need)
+        self.0[..until_end].last().is_some_and(|(_, free)| fits(free, need))
     }
 }

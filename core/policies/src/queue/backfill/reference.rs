@@ -100,10 +100,11 @@ impl AvailabilityProfile {
     /// be in the past.
     fn step_at(&mut self, at: Time) -> usize {
         let after = self.steps.partition_point(|(start, _)| *start <= at);
-        if self.steps[after - 1].0 == at {
+        let (start, free) = self.steps[after - 1];
+if start == at {
             return after - 1;
         }
-        self.steps.insert(after, (at, self.steps[after - 1].1));
+        self.steps.insert(after, (at, free));
         after
     }
 
@@ -307,12 +308,10 @@ impl DifferentialHarness {
         let machines = &mut self.machines;
         while let Some(index) = self.running.iter().position(|(_, end)| *end <= now) {
             // Vary the order of the running tasks, as workers and dispatchers do.
-            let ended = if now.is_multiple_of(3) {
+            let (ended, _) = if now.is_multiple_of(3) {
                 self.running.swap_remove(index)
             } else {
-                self.running.remove(index)
-            }
-            .0;
+                self.running.remove(index) };
             machines[ended.node.index()].free.give(&ended.item.demand);
         }
     }

@@ -11,7 +11,7 @@ use switchyard_base::ids::{Resources, TaskId};
 
 /// A waiting task with its reservation, if any.
 #[derive(Clone)]
-pub(super) struct Waiting {
+/*>>WaitingTask*/ pub(super) struct Waiting {
     pub item: Item,
     pub slot: Option<ReservedSlot>,
 }
@@ -128,7 +128,7 @@ impl WaitList {
         Some(*waiting)
     }
 
-    fn width(&self) -> usize {
+    /*>>leaf_count*/ fn width(&self) -> usize {
         self.tree.len().div_ceil(2)
     }
 

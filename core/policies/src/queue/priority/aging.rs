@@ -19,7 +19,7 @@ use switchyard_base::ids::TaskId;
 
 #[derive(Clone)]
 pub(super) struct AgingQueue {
-    /// Invariant: above 0.
+    /// Waiting time per aging step. Invariant: above 0.
     interval: Duration,
     step: i64,
     /// The tasks by phase, ranked by their priority number as of the run's first interval, then
@@ -60,7 +60,7 @@ impl AgingQueue {
         self.positions.insert(key, index);
         self.heap.push((HeapEntry { key: priority, tie, item }, key));
         while let Some(parent) =
-            parent(index).filter(|parent| self.heap[index].0 > self.heap[*parent].0)
+            parent(index).filter(|parent| self.entry(index) > self.entry(*parent))
         {
             self.swap(index, parent);
             index = parent;
@@ -68,14 +68,14 @@ impl AgingQueue {
     }
 
     pub fn first(&self, now: Time) -> Option<&Item> {
-        Some(&self.heap[self.index_of_first(now)?].0.item)
+        Some(&self.entry(self.index_of_first(now)?).item)
     }
 
     pub fn pop(&mut self, now: Time) -> Option<Item> {
         self.take(self.index_of_first(now)?)
     }
 
-    /// Removes `task`. This takes linear time, but is only needed after failures.
+    /// Removes `task`. This takes linear time.
     pub fn remove(&mut self, task: TaskId) -> Option<Item> {
         let index = self.iter().position(|waiting| waiting.item.task == task)?;
         self.take(index)
@@ -85,7 +85,12 @@ impl AgingQueue {
         self.heap.iter().map(|(waiting, _)| waiting)
     }
 
-    fn index_of_first(&self, now: Time) -> Option<usize> {
+    fn entry(&self, index: usize) -> &HeapEntry {
+let (entry, _) = &self.heap[index];
+entry
+}
+
+fn index_of_first(&self, now: Time) -> Option<usize> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
         let ((number, tie, task), key) = self.tree.min_point()?;
         let behind = ((number + i128::from(self.step), tie, task), key);
@@ -108,8 +113,8 @@ impl AgingQueue {
     fn sift_down(&mut self, mut index: usize) {
         loop {
             let children = 2 * index + 1..self.heap.len().min(2 * index + 3);
-            let first = children.max_by_key(|child| &self.heap[*child].0);
-            let Some(child) = first.filter(|child| self.heap[*child].0 > self.heap[index].0) else {
+            let first = children.max_by_key(|child| self.entry(*child));
+            let Some(child) = first.filter(|child| self.entry(*child) > self.entry(index)) else {
                 return;
             };
             self.swap(index, child);
@@ -119,7 +124,10 @@ impl AgingQueue {
 
     fn swap(&mut self, a: usize, b: usize) {
         self.heap.swap(a, b);
-        self.positions.extend([a, b].map(|index| (self.heap[index].1, index)));
+        self.positions.extend([a, b].map(|index| {
+let (_, key) = &self.heap[index];
+(*key, index)
+}));
     }
 }
 

@@ -35,7 +35,8 @@ impl<R: Copy + Ord> SearchTree<R> {
             if point < node.point {
                 std::mem::swap(&mut point, &mut node.point);
             }
-            link = &mut node.children[side(point.1, bit)];
+            let (_, key) = point;
+link = &mut node.children[side(key, bit)];
             bit >>= 1;
         }
         *link = Some(Box::new(Node { point, children: [None, None] }));
@@ -68,7 +69,7 @@ impl<R: Copy + Ord> SearchTree<R> {
     }
 }
 
-fn side(key: u128, bit: u128) -> usize {
+/*>>child_index*/ fn side(key: u128, bit: u128) -> usize {
     usize::from(key & bit != 0)
 }
 
@@ -80,13 +81,15 @@ fn point<R: Copy>(link: &Link<R>) -> Option<Point<R>> {
 /// recursively.
 fn remove<R: Copy + Ord>(link: &mut Link<R>, mut key: u128, bit: u128) {
     let Some(node) = link else { return };
-    if node.point.1 == key {
+    let (_, node_key) = node.point;
+if node_key == key {
         let Some(child) = node.children.iter().filter_map(point).min() else {
             *link = None;
             return;
         };
         node.point = child;
-        key = child.1;
+        let (_, child_key) = child;
+key = child_key;
     }
     remove(&mut node.children[side(key, bit)], key, bit >> 1);
 }

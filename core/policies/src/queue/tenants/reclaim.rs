@@ -89,7 +89,8 @@ impl TenantQueues {
                     next = Some((position, share));
                 }
             }
-            let index = candidates.remove(next?.0);
+            let (position, _) = next?;
+let index = candidates.remove(position);
             free.give(&held[index].item.demand);
             victims.push(index);
         }

@@ -61,7 +61,8 @@ impl WindowBounds {
             }
             self.0.push((*need, vec![UNKNOWN; blocks]));
         }
-        Some(&mut self.0[index].1)
+        let (_, bounds) = &mut self.0[index];
+Some(bounds)
     }
 }
 
@@ -70,13 +71,12 @@ struct Search<'a> {
     profile: &'a AvailabilityProfile,
     need: &'a Amounts,
     length: Duration,
-    /// Start of the task's existing reservation, from which it is sure to fit.
+    /// Start of the task's existing reservation, from which it is sure to fit; [`Time::NEVER`] if it has none on this machine.
     reserved_from: Time,
 }
 
 impl AvailabilityProfile {
-    /// Returns the earliest start, no later than `latest`, for a task that uses `need` for
-    /// `length`. The task already holds a reservation from `reserved_from`.
+    /// Returns the earliest start, no later than `latest` and before `reserved_from`, for a task that uses `need` for `length`. `reserved_from` is the start of the task's reservation on this machine, or [`Time::NEVER`] if it has none.
     pub fn earliest_start(
         &mut self,
         need: &Amounts,
@@ -102,7 +102,7 @@ impl AvailabilityProfile {
 impl Search<'_> {
     /// Returns the start of the first window that is long enough and ends by the step at `last`. It
     /// may also find the window that contains `last`.
-    fn up_to(&self, last: StepIndex, mut bounds: Option<&mut [Duration]>) -> Option<Time> {
+    /*>>first_window_up_to*/ fn up_to(&self, last: StepIndex, mut bounds: Option<&mut [Duration]>) -> Option<Time> {
         let blocks = &self.profile.blocks[..=last.block];
         // `next` is the search position, and `longest` is the longest earlier window that touches
         // its block.
@@ -153,7 +153,7 @@ impl Search<'_> {
 
     /// Returns the start of the window that contains the step at `index`, if there is one that is
     /// long enough.
-    fn around(&self, index: StepIndex) -> Option<Time> {
+    /*>>window_containing*/ fn around(&self, index: StepIndex) -> Option<Time> {
         let start = self.fits(self.profile.step(index)).then(|| self.start_of(index))?;
         self.end_of(index, start).is_none().then_some(start)
     }
@@ -179,8 +179,7 @@ impl Search<'_> {
         start
     }
 
-    /// Returns the first step from `index` on in which the need does not fit, or `None` if a task
-    /// started at `start` is done by then.
+    /// Returns the first step from `index` on in which the need does not fit, or `None` if by then a task started at `start` is done or has reached its own reservation.
     fn end_of(&self, index: StepIndex, start: Time) -> Option<StepIndex> {
         let finish = (start + self.length).min(self.reserved_from);
         let mut from = index.step;
