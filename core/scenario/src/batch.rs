@@ -200,7 +200,7 @@ impl Batch {
     }
 
     /// Returns the index in `queues` of the queue called `name`.
-    pub fn queue(&self, name: Option<&str>) -> Option<usize> {
+    /*>>queue_index*/ pub fn queue(&self, name: Option<&str>) -> Option<usize> {
         self.queues.iter().position(|queue| Some(queue.name.as_str()) == name)
     }
 }

@@ -54,7 +54,7 @@ impl Bursts {
     }
 
     /// Returns the text form, using `format_time` for each length.
-    pub fn text(&self, format_time: impl Fn(Duration) -> String) -> String {
+    /*>>to_text*/ pub fn text(&self, format_time: impl Fn(Duration) -> String) -> String {
         let mut parts = Vec::new();
         let mut work_done = Duration::ZERO;
         for IoBurst { after, length, device } in &self.io {

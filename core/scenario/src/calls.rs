@@ -107,7 +107,7 @@ pub type CallStage = Vec<(usize, f64)>;
 pub struct CallGraph {
     /// The call stages of each source.
     pub stages: Vec<Vec<CallStage>>,
-    /// The length of the longest call chain that leads to each source.
+    /// The number of calls in the longest chain that leads to each source; 0 if nothing calls it.
     pub depths: Vec<usize>,
     /// The source indices in topological order: callers come before their callees.
     pub order: Vec<usize>,

@@ -28,23 +28,23 @@ use switchyard_consensus::Plan;
 use switchyard_policies::place::PlacePolicy;
 use switchyard_trace::predicate::ExpectationTarget;
 
-/// Maximum number of nodes, including those that the script adds.
-pub const NODES: usize = 10_000;
+/// Maximum number of workers, including those that the script adds.
+/*>>SCENARIO_NODES_MAX*/ pub const NODES: usize = 10_000;
 /// Maximum number of explicitly listed tasks, including those that the script submits. The longest
 /// public workload logs have six million.
-pub const TASKS: usize = 10_000_000;
+/*>>LISTED_TASKS_MAX*/ pub const TASKS: usize = 10_000_000;
 /// Maximum number of steps in a script.
-pub const STEPS: usize = 10_000;
+/*>>SCENARIO_STEPS_MAX*/ pub const STEPS: usize = 10_000;
 /// Maximum number of task sources.
-pub const SOURCES: usize = 1_000;
+/*>>WORKLOAD_SOURCES_MAX*/ pub const SOURCES: usize = 1_000;
 /// Maximum number of services.
-pub const SERVICES: usize = 500;
+/*>>SCENARIO_SERVICES_MAX*/ pub const SERVICES: usize = 500;
 /// Maximum total number of containers across all services.
-pub const CONTAINERS: usize = 5_000;
+/*>>SCENARIO_CONTAINERS_MAX*/ pub const CONTAINERS: usize = 5_000;
 /// Maximum number of entries in a control node's initial log.
 const LOG_MAX: usize = 1_000;
 /// Maximum length of a name, in characters.
-const NAME_MAX: usize = 4_000;
+/*>>NAME_LENGTH_MAX*/ const NAME_MAX: usize = 4_000;
 
 /// Maximum length of an error message, in characters.
 const MESSAGE_MAX: usize = 600;
@@ -383,7 +383,8 @@ impl Policies {
     /// policy need late binding.
     #[doc(hidden)]
     pub fn check_place_policy(&self, policy: &PlacePolicy) -> CheckResult {
-        if policy.index() == 0 || self.binding == Binding::Late {
+        // Index 0 is the default policy, `balancer`.
+if policy.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }
         let reason =

@@ -37,7 +37,7 @@ impl Default for Compare {
 impl super::Scenario {
     /// Returns the control planes to compare, starting with the scenario's main one. The list is
     /// empty if the scenario names no others.
-    pub fn compared(&self) -> Vec<ControlPolicy> {
+    /*>>compared_protocols*/ pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
         let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else {
             return Vec::new();
@@ -47,10 +47,7 @@ impl super::Scenario {
             .collect()
     }
 
-    /// Returns this scenario with the same load and faults under `protocols`. Several protocols run
-    /// side by side, and `n1` becomes the first leader unless the script already forces an
-    /// election. The summary and expectations are removed, as is anything that one of the protocols
-    /// does not support.
+    /// Returns this scenario with the same load and faults under `protocols`, or an unchanged copy if there are none. If there are several, they run side by side, and `n1` starts an election at time 0 unless the script already forces one. The summary and expectations are removed, as is anything that one of the protocols does not support.
     #[must_use]
     pub fn with_protocols(&self, protocols: &[ControlPolicy]) -> Self {
         let Some((first, others)) = protocols.split_first() else { return self.clone() };

@@ -137,7 +137,7 @@ impl IoBurst {
     /// Returns whether the burst is allowed under `binding`. Late binding forbids a burst at the
     /// very start or end of a task's `work`, because the task is on no worker then.
     #[doc(hidden)]
-    pub fn suits(&self, binding: Binding, work: Duration) -> bool {
+    /*>>is_allowed_under*/ pub fn suits(&self, binding: Binding, work: Duration) -> bool {
         binding == Binding::Early || !(self.after.is_zero() || self.after == work)
     }
 }
@@ -239,7 +239,7 @@ impl Additions {
     /// equal.
     #[doc(hidden)]
     #[must_use]
-    pub fn trimmed(mut self) -> Self {
+    /*>>without_trailing_defaults*/ pub fn trimmed(mut self) -> Self {
         for source in &mut self.workload {
             while source.tasks.pop_if(|task| is_default(task)).is_some() {}
         }

@@ -287,7 +287,7 @@ impl Scenario {
     }
 }
 
-pub(super) fn tolerance() -> f64 {
+/*>>default_tolerance*/ pub(super) fn tolerance() -> f64 {
     0.1
 }
 
@@ -295,6 +295,6 @@ fn sync_period() -> Duration {
     Duration::from_secs(15)
 }
 
-pub(super) fn points() -> u32 {
+/*>>default_ring_points*/ pub(super) fn points() -> u32 {
     160
 }

@@ -82,7 +82,7 @@ pub struct FaultRates {
 
 impl FaultRates {
     /// Returns the name and rate of each kind of fault.
-    pub fn named(&self) -> [(&'static str, f64); 17] {
+    /*>>named_rates*/ pub fn named(&self) -> [(&'static str, f64); 17] {
         [
             ("crash", self.crash),
             ("pause", self.pause),

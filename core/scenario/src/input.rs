@@ -25,22 +25,22 @@ pub const LEADER: &str = "leader";
 pub const FOLLOWER: &str = "follower";
 
 /// The name for the control nodes that a partition does not list, unless a worker has this name.
-pub const OTHERS: &str = "others";
+/*>>OTHER_CONTROL_NODES*/ pub const OTHERS: &str = "others";
 
 /// The name of the gateway, where tasks enter.
 pub const GATEWAY: &str = "gateway";
 
 /// The name of the one control node of a control plane that is not replicated.
-pub const CONTROL: &str = "control";
+/*>>SINGLE_CONTROL_NODE*/ pub const CONTROL: &str = "control";
 
 /// The name for all peers of the other end of an impaired link.
-pub const ALL: &str = "all";
+/*>>ALL_PEERS*/ pub const ALL: &str = "all";
 
 /// The prefix that turns a class name into the name of its client, as in `client/web`.
-pub const CLIENT: &str = "client/";
+/*>>CLIENT_PREFIX*/ pub const CLIENT: &str = "client/";
 
 /// The error message for corrupting a disk under a protocol without [`Abilities::corruption`].
-pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
+/*>>CORRUPTION_UNSUPPORTED*/ pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
 
 /// Script step: an input and its time, written as one map such as `{at: 12s, crash: w3}`.
 #[derive(Clone, Debug, PartialEq)]
@@ -266,7 +266,7 @@ impl Input {
     ///
     /// # Errors
     /// Returns an error that names the missing feature if the protocol does not support the input.
-    pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
+    /*>>check_supported*/ pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
         match self {
             Self::SetReplicas { .. }
             | Self::AddLearner(_)

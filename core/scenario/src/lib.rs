@@ -296,13 +296,14 @@ impl Scenario {
     /// Returns whether the control plane runs a replication protocol, instead of being a single
     /// node that never fails.
     pub fn is_replicated(&self) -> bool {
+        // Index 0 is the control plane without replication.
         self.control.as_ref().is_some_and(|control| control.index() > 0)
     }
 
     /// Returns whether `other` differs at most in title and summary, which may be corrected after a
     /// copy was stored.
     #[doc(hidden)]
-    pub fn runs_like(&self, other: &Self) -> bool {
+    /*>>eq_ignoring_description*/ pub fn runs_like(&self, other: &Self) -> bool {
         Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() }
             == *other
     }
@@ -421,7 +422,7 @@ pub struct Source {
 /// Attributes of a task besides its arrival and work; `None` where one is not set.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[allow(missing_docs)]
-pub struct TaskTraits<'a> {
+/*>>DeclaredAttributes*/ pub struct TaskTraits<'a> {
     pub priority: Option<i32>,
     pub cpu: Option<f64>,
     pub memory: Option<f64>,
@@ -512,7 +513,7 @@ impl Binding {
     /// Returns whether the queue discipline with key `queue` chooses the nodes under this binding,
     /// instead of the balancer and the placement policy.
     #[doc(hidden)]
-    pub fn reserves_nodes(self, queue: &str) -> bool {
+    /*>>queue_chooses_nodes*/ pub fn reserves_nodes(self, queue: &str) -> bool {
         self == Self::Late && ["easy", "conservative"].contains(&queue)
     }
 }
@@ -640,7 +641,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if a task's `after` list is invalid. The error holds the source's index,
     /// the task's index within that source, and a message.
-    pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
+    /*>>dependency_graph*/ pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
         let tasks = || self.workload.iter().flat_map(|source| &source.tasks);
         if tasks().all(|task| task.after.is_empty()) {
             return Ok(None);

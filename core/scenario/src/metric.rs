@@ -50,13 +50,13 @@ pub const RUN_METRICS: &[&str] = &[
 pub use self::RUN_METRICS as FIGURES;
 
 /// Metrics of completed tasks, with the prefix `all.` or `classes.NAME.`.
-const SUMMARY: &[&str] =
+/*>>TASK_METRICS*/ const SUMMARY: &[&str] =
     &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
 const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
 /// Metrics of the probe client, with the prefix `probe.`.
-const PROBE: &[&str] = &[
+/*>>PROBE_METRICS*/ const PROBE: &[&str] = &[
     "answered",
     "longest_outage",
     "total_outage",
@@ -154,11 +154,11 @@ pub const DISK_METRICS: [(&str, &[&str]); 1] = [(
 /// The older name of [`DISK_METRICS`].
 pub use self::DISK_METRICS as DISK_FIGURES;
 /// Metrics of one batch job, with the prefix `jobs.NAME.`.
-const JOB: &[&str] = &["wait", "turnaround", "held"];
+/*>>JOB_METRICS*/ const JOB: &[&str] = &["wait", "turnaround", "held"];
 /// Metrics of one batch queue, with the prefix `queues.NAME.`.
-const QUEUE: &[&str] = &["guaranteed", "share", "starved"];
+/*>>QUEUE_METRICS*/ const QUEUE: &[&str] = &["guaranteed", "share", "starved"];
 /// Metrics of one horizontal autoscaler, with the prefix `autoscalers.SERVICE.`.
-const AUTOSCALER: &[&str] = &[
+/*>>AUTOSCALER_METRICS*/ const AUTOSCALER: &[&str] = &[
     "replicas",
     "peak",
     "mean_replicas",
@@ -169,11 +169,11 @@ const AUTOSCALER: &[&str] = &[
     "cpu.upper",
 ];
 /// Metrics of the clients of one class, with the prefix `layers.NAME.`.
-const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
+/*>>LAYER_METRICS*/ const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
 /// Metrics of one worker, with the prefix `workers.NAME.`.
-const WORKER: &[&str] = &["utilisation", "finished"];
+/*>>WORKER_METRICS*/ const WORKER: &[&str] = &["utilisation", "finished"];
 /// Metrics of one service, with the prefix `services.NAME.`.
-const SERVICE: &[&str] = &[
+/*>>SERVICE_METRICS*/ const SERVICE: &[&str] = &[
     "desired",
     "containers",
     "started",
@@ -187,9 +187,9 @@ const SERVICE: &[&str] = &[
 ];
 
 impl Scenario {
-    /// Checks that a run of this scenario has a metric called `name`.
+    /// Checks that `name` is a valid metric name, and that the class, node or other item in it exists in this scenario. A metric of a feature that the scenario does not use may still be accepted.
     #[doc(hidden)]
-    pub fn has_metric(&self, name: &str) -> Result<(), String> {
+    /*>>check_metric_name*/ pub fn has_metric(&self, name: &str) -> Result<(), String> {
         let parts: Vec<_> = name.split('.').collect();
         match parts[..] {
             ["all", ref rest @ ..] => check_summary(rest),
@@ -210,7 +210,7 @@ impl Scenario {
                 check_one_of("statistic", statistic, STATISTICS.to_vec())
             }
             ["failures", reason] => {
-                check_one_of("metric", reason, Failure::ALL.map(|entry| entry.1).to_vec())
+                check_one_of("metric", reason, Failure::ALL.map(|(_, key)| key).to_vec())
             }
             ["layers", class, metric] => check_one_of("class", class, self.classes())
                 .and(check_one_of("metric", metric, LAYER.to_vec())),
@@ -225,7 +225,7 @@ impl Scenario {
                     .chain(&ELASTIC_METRICS)
                     .chain(&BATCH_METRICS)
                     .chain(&DISK_METRICS)
-                    .find(|group| group.0 == prefix) =>
+                    .find(|(group, _)| *group == prefix) =>
             {
                 check_metric(&format!("{prefix}."), metric, candidates)
             }
@@ -297,7 +297,7 @@ impl NodeSpec {
     /// Appends the names of these nodes to `names`, which lists all earlier nodes. A named group of
     /// several nodes gets suffixes from 1. An unnamed node is called `w` followed by its number in
     /// the run.
-    pub fn name_into(&self, names: &mut Vec<String>) {
+    /*>>append_names*/ pub fn name_into(&self, names: &mut Vec<String>) {
         for copy in 1..=self.count {
             let name = match (&self.name, self.count) {
                 (None, _) => format!("w{}", names.len() + 1),

@@ -18,7 +18,7 @@ impl Scenario {
 
     /// Returns the names of the workers, control nodes and tasks, including the nodes that the
     /// script adds, with a validator for metric names.
-    pub fn names(&self) -> Names<'_> {
+    /*>>condition_names*/ pub fn names(&self) -> Names<'_> {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());
         let mut control: Vec<_> = (1..=nodes).map(|number| format!("n{number}")).collect();

@@ -58,7 +58,7 @@ impl fmt::Display for Note {
 }
 
 impl Scenario {
-    /// Returns up to 50 notes on the settings that have no effect on the run, each with the reason.
+    /// Returns up to 50 notes on the settings that have no effect on the run or are probably mistakes, each with the reason.
     ///
     /// ```
     /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -112,10 +112,9 @@ impl RunConfig {
     }
 }
 
-const NO_TASKS: &str = "it applies only to the tasks of workload, and there are none";
+/*>>NO_TASKS_REASON*/ const NO_TASKS: &str = "it applies only to the tasks of workload, and there are none";
 
-/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at any time
-/// during the run.
+/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at some time during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
     additions: &'a Additions,

@@ -9,8 +9,8 @@ use crate::{
 use switchyard_base::clock::Duration;
 
 /// Maximum number of nodes that hold sharded data. Nodes that join beyond this limit get none.
-pub const DATA_NODES: usize = 256;
-/// Maximum number of pools, autoscalers, scaling policies per direction, or schedule entries.
+/*>>DATA_NODES_MAX*/ pub const DATA_NODES: usize = 256;
+/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or classes in `read_by`.
 const LIST_MAX: usize = 100;
 /// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores
 /// all of them.
@@ -116,7 +116,7 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
 
 /// Checks that `class` exists and that its tasks can be routed to specific nodes, which needs early
 /// binding.
-pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
+/*>>check_routable_class*/ pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", format!("there is no class {class:?}")))
     } else if scenario.policies.binding == Binding::Late {

@@ -287,7 +287,7 @@ impl LargestNodes {
     }
 }
 
-fn holds(size: &[f64; 3], demand: &[f64; 3]) -> bool {
+/*>>can_hold*/ fn holds(size: &[f64; 3], demand: &[f64; 3]) -> bool {
     size.iter().zip(demand).all(|(size, demand)| size >= demand)
 }
 

@@ -24,7 +24,7 @@ pub struct ResilienceContext<'a> {
     /// Whether the run has an end time.
     pub has_end: bool,
     /// Whether some tasks depend on others.
-    pub has_graph: bool,
+    /*>>has_dependencies*/ pub has_graph: bool,
     pub is_redundant: bool,
     pub workers: usize,
     pub is_worker: &'a dyn Fn(&str) -> bool,
@@ -195,6 +195,6 @@ fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
         .and(check_optional("region_mttf", redundancy.region_mttf))
 }
 
-fn check_optional(path: &str, length: Option<Duration>) -> CheckResult {
+/*>>check_positive_if_set*/ fn check_optional(path: &str, length: Option<Duration>) -> CheckResult {
     length.map_or(Ok(()), |length| check_positive(path, length))
 }

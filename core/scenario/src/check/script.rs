@@ -116,7 +116,8 @@ pub(super) fn check(
             Input::FillDisk(name) => roster.check_control("fill_disk", name),
             Input::FreeDisk(name) => roster.check_control("free_disk", name),
             Input::Snapshot(name) => roster.check_control("snapshot", name),
-            Input::Write(_) => roster.check_control("write", "n1"),
+            // Every replicated control plane has `n1`, so this checks that there is one.
+Input::Write(_) => roster.check_control("write", "n1"),
             Input::Read(name) => roster.check_control("read", name),
             Input::ReadAs { node, way: mode } => {
                 let lease = |()| check_lease(scenario, *mode);
@@ -218,7 +219,7 @@ fn has_prefix(name: &str, prefixes: &[String]) -> bool {
 }
 
 /// The nodes and classes that script steps may refer to.
-struct Roster<'a> {
+/*>>KnownNames*/ struct Roster<'a> {
     /// All workers, including removed ones, in the order in which they joined.
     names: Vec<String>,
     /// The control nodes.
@@ -235,8 +236,7 @@ struct Roster<'a> {
 }
 
 impl<'a> Roster<'a> {
-    /// Parses `text` as a selector, unless it is a node's name. A bare word that selects no worker
-    /// is treated as a mistyped name and gives `None`.
+    /// Parses `text` as a selector, unless it is a worker's name. A bare word that selects neither a worker nor a pool is treated as a mistyped name and gives `None`.
     fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
@@ -293,7 +293,7 @@ impl<'a> Roster<'a> {
 
     /// Checks that at most one end of a link is a selector. Two selectors would expand to one step
     /// for each pair of workers.
-    fn check_ends(&self, from: &str, to: &str) -> CheckResult {
+    /*>>check_link_ends*/ fn check_ends(&self, from: &str, to: &str) -> CheckResult {
         if [from, to]
             .iter()
             .all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some())
@@ -311,7 +311,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Checks that `name` names or selects a worker at time `at`.
-    fn check(&self, path: &str, name: &str, at: Time) -> CheckResult {
+    /*>>check_worker*/ fn check(&self, path: &str, name: &str, at: Time) -> CheckResult {
         if let Some(selector) = self.selector(name) {
             return self.check_selector(path, name, selector, at);
         }
@@ -395,8 +395,8 @@ impl<'a> Roster<'a> {
         }
     }
 
-    /// Checks that `name` is a control node, or a worker at time `at`.
-    fn check_any(&self, path: &str, name: &str, at: Time) -> CheckResult {
+    /// Checks that `name` names or selects a control node, or a worker at time `at`.
+    /*>>check_worker_or_control*/ fn check_any(&self, path: &str, name: &str, at: Time) -> CheckResult {
         if self.controls.iter().any(|control| control == name)
             || name == LEADER && !self.controls.is_empty()
             || self.is_role(name, FOLLOWER)
@@ -409,7 +409,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Checks that `name` is a network endpoint: the gateway, a client, a control node or a worker.
-    fn check_site(&self, path: &str, name: &str, at: Time) -> CheckResult {
+    /*>>check_endpoint*/ fn check_site(&self, path: &str, name: &str, at: Time) -> CheckResult {
         let class = name.strip_prefix(CLIENT);
         match name {
             GATEWAY => Ok(()),

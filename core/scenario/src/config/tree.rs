@@ -23,7 +23,7 @@ enum AddedForm {
     LargePercent,
 }
 
-pub(crate) const ROOT: AddedKeys = AddedKeys {
+/*>>ADDED_KEYS*/ pub(crate) const ROOT: AddedKeys = AddedKeys {
     keys: &["context_switch", "warm_up"],
     forms: &[],
     children: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],

@@ -25,7 +25,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     root.for_each("nodes", &scenario.nodes, |section, spec| node(cx, section, spec));
 }
 
-fn general(cx: &Context, section: &mut Section) {
+/*>>note_general*/ fn general(cx: &Context, section: &mut Section) {
     let Context { scenario, policies, .. } = cx;
     if !cx.has_tasks {
         section.note("policies.queue_limit", policies.queue_limit.is_some(), NO_TASKS);
@@ -59,7 +59,7 @@ fn general(cx: &Context, section: &mut Section) {
     }
 }
 
-fn step(cx: &Context, section: &mut Section, input: &Input) {
+/*>>note_step*/ fn step(cx: &Context, section: &mut Section, input: &Input) {
     match input {
         Input::SetClient(_) => section.note("set_client", !cx.has_tasks, NO_TASKS),
         Input::SetErrors(_) => section.note("set_errors", !cx.has_tasks, NO_TASKS),
@@ -74,7 +74,7 @@ fn step(cx: &Context, section: &mut Section, input: &Input) {
     }
 }
 
-fn node(cx: &Context, section: &mut Section, node: &NodeSpec) {
+/*>>note_node*/ fn node(cx: &Context, section: &mut Section, node: &NodeSpec) {
     if cx.scenario.services.is_empty() {
         let cause = "it applies only to containers, and there are no services";
         section.note("taints", !node.taints.is_empty(), cause);
@@ -85,7 +85,7 @@ fn node(cx: &Context, section: &mut Section, node: &NodeSpec) {
     section.note("weight", node.weight != 1 && !cx.has_tasks, NO_TASKS);
 }
 
-fn source(cx: &Context, section: &mut Section, source: &Source) {
+/*>>note_source*/ fn source(cx: &Context, section: &mut Section, source: &Source) {
     if source.arrivals.is_none() && source.think.is_none() {
         let cause = "this source has no arrivals of its own";
         section.note("limit", source.limit.is_some(), cause);
@@ -102,7 +102,7 @@ fn source(cx: &Context, section: &mut Section, source: &Source) {
 
 /// Adds notes on `warm_up`, on the calls between sources, and on the other keys in
 /// `SourceAdditions`.
-fn tiers(cx: &Context, root: &mut Section) {
+/*>>note_additions*/ fn tiers(cx: &Context, root: &mut Section) {
     let Context { scenario, additions, .. } = cx;
     root.note(
         "warm_up",
@@ -151,7 +151,7 @@ fn tiers(cx: &Context, root: &mut Section) {
     }
 }
 
-fn service(section: &mut Section, service: &ServiceSpec) {
+/*>>note_service*/ fn service(section: &mut Section, service: &ServiceSpec) {
     let is_delayed =
         matches!(service.eviction_delay, EvictionDelay::After(delay) if !delay.is_zero());
     section.note(
@@ -174,7 +174,7 @@ fn service(section: &mut Section, service: &ServiceSpec) {
     section.note("readiness.unhealthy", is_ignored, "a readiness probe never restarts a container");
 }
 
-fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
+/*>>note_faults*/ fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
     if !cx.scenario.is_replicated() {
         for (kind, rate) in faults.random.named() {
             let is_ignored = rate > 0.0 && !["worker_crash", "isolate"].contains(&kind);
@@ -187,7 +187,7 @@ fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
     }
 }
 
-fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
+/*>>note_autoscale*/ fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
     section.note(
         "nodes",
         !is_default(&autoscale.nodes) && autoscale.pools.is_empty(),
@@ -209,7 +209,7 @@ fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
     });
 }
 
-fn batch(cx: &Context, section: &mut Section, batch: &Batch) {
+/*>>note_batch*/ fn batch(cx: &Context, section: &mut Section, batch: &Batch) {
     let has_input =
         batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
     section.note("late", !is_default(&batch.late) && !batch.speculate, "batch.speculate is false");
@@ -236,7 +236,7 @@ struct Section<'a> {
 }
 
 impl Section<'_> {
-    fn note(&mut self, field: &str, is_ignored: bool, cause: &str) {
+    /*>>note_if*/ fn note(&mut self, field: &str, is_ignored: bool, cause: &str) {
         if is_ignored {
             self.notes.push(Note::no_effect(format!("{}{field}", self.path), cause));
         }

@@ -7,7 +7,7 @@ use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::queue::LevelDiscipline;
 
 /// Returns the reason why `policy` has no effect, or `None` if it may have one.
-fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
+/*>>no_effect_reason*/ fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
     Some(match (policy.family, policy.key) {
         ("queue", _)
             if !(cx.has_tasks
@@ -84,7 +84,7 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks
 /// never move past the first level that has no quantum.
-fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
+/*>>mlfq_unread_reason*/ fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
     let (_, &Value::Integer(count)) =
         policy.params().find(|(param, _)| param.key == "num_queues")?
     else {
@@ -106,7 +106,7 @@ fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
 
 /// Returns the reason why the scenario's top-level `context_switch` cost is never charged, or
 /// `None` if it may be.
-fn uncharged_reason(cx: &Context) -> Option<&'static str> {
+/*>>unused_context_switch_reason*/ fn uncharged_reason(cx: &Context) -> Option<&'static str> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
         return Some(NO_TASKS);
     }
@@ -162,8 +162,7 @@ impl<'a> PolicyUse<'a> {
         }
     }
 
-    /// Returns whether this is its family's default policy. A scenario does not record whether a
-    /// default was set explicitly.
+    /// Returns whether this is the default queue discipline, balancer, placement rule or predictor. A scenario does not record whether those were set explicitly.
     fn is_default(&self) -> bool {
         const DEFAULTS: [(&str, &str); 4] = [
             ("queue", "fcfs"),

@@ -20,8 +20,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let one_way = latency + longest_distance(network, nodes.into());
     // A request for a vote waits for a disk on both sides. The pings of primary-backup wait for
     // none, unless a disk stalls.
-    let [timeout, _] = params.patience();
-    let write = if params.waits_for_all() && sync < timeout { Duration::ZERO } else { sync };
+    let [min_timeout, _] = params.patience();
+    let write = if params.waits_for_all() && sync < min_timeout { Duration::ZERO } else { sync };
     let round_trip = one_way + one_way + write + write;
     let limit = params.round_trip_max();
     let heartbeat_gap = control.entry().params.iter().zip(&control.values().0).find_map(
@@ -36,8 +36,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         format!(
             "a round trip with its disk writes takes {round_trip}, and has to take less than {limit}"
         )
-    } else if let Some(gap) = heartbeat_gap.filter(|gap| *gap >= timeout) {
-        format!("heartbeats can arrive {gap} apart, and the shortest timeout is {timeout}")
+    } else if let Some(gap) = heartbeat_gap.filter(|gap| *gap >= min_timeout) {
+        format!("heartbeats can arrive {gap} apart, and the shortest timeout is {min_timeout}")
     } else {
         return;
     };
@@ -50,7 +50,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 }
 
 /// Returns the extra latency between the two control nodes that are furthest apart.
-fn longest_distance(network: &Network, nodes: usize) -> Duration {
+/*>>max_region_latency*/ fn longest_distance(network: &Network, nodes: usize) -> Duration {
     let distance = |from, to| {
         network.regions.get(network.control_region(from)?)?.get(network.control_region(to)?)
     };
@@ -60,7 +60,7 @@ fn longest_distance(network: &Network, nodes: usize) -> Duration {
     pairs.filter_map(|(from, to)| distance(from, to)).copied().max().unwrap_or_default()
 }
 
-/// Returns the difference between a long and a short latency, in whole milliseconds.
+/// Returns the difference between the longest and the shortest of `SAMPLES` random latencies, rounded down to whole milliseconds.
 fn latency_range(network: &Network) -> Duration {
     let Some(Ok(sampler)) = network.latency.as_ref().map(Sampler::new) else {
         return Duration::ZERO;
