@@ -112,7 +112,7 @@ policies! {
 
 impl Policies {
     /// Applies `input` if it sets a policy, and returns whether it does.
-    pub fn set(&mut self, input: &Input) -> bool {
+    /*>>apply_input*/ pub fn set(&mut self, input: &Input) -> bool {
         match input.clone() {
             Input::SetQueue(policy) => self.queue = policy,
             Input::SetBalance(policy) => self.balance = policy,
@@ -146,7 +146,7 @@ impl Policies {
             || !(self.guard.is_empty() && self.admit.is_empty())
     }
 
-    /// Returns the inputs that set each of these policies.
+    /// Returns the inputs that set these policies. No input sets `binding`, `queue_limit`, the field `detect` or the autoscaler script, so they are left out.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
         let mut policies = self.clone();
         policies.replace_autoscaler(None);
@@ -209,7 +209,8 @@ impl Default for Written {
 }
 
 fn is_left_to_the_balancer(policy: &PlacePolicy) -> bool {
-    policy.index() == 0
+    // `balancer` is the first entry in the table of placement policies.
+policy.index() == 0
 }
 
 fn is_exact(policy: &PredictPolicy) -> bool {
@@ -232,7 +233,7 @@ impl<'de> Deserialize<'de> for DetectSpec {
     }
 }
 
-struct FirstKey;
+/*>>DetectSpecVisitor*/ struct FirstKey;
 
 /// The keys that a `detect` map may start with: the two fields of `Detect`, then all detector
 /// policies.

@@ -82,7 +82,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Returns an error if the text is not valid YAML or does not match the scenario's types.
-    pub fn read(text: &str) -> Result<Self, ScenarioError> {
+    /*>>parse_unchecked*/ pub fn read(text: &str) -> Result<Self, ScenarioError> {
         read_with(&mut parse_tree(&repair_yaml(text))?, &[], Keys::Released)
             .map(|config| config.scenario)
     }
@@ -121,7 +121,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if an override or the resulting scenario is invalid. The error has a path
     /// but no line.
-    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+    /*>>into_overridden*/ pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         apply_overrides(self.into(), overrides, Keys::Released).map(|config| config.scenario)
     }
 }
@@ -166,14 +166,14 @@ impl RunConfig {
     /// # Errors
     /// Returns an error if an override or the resulting configuration is invalid. The error has a
     /// path but no line.
-    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+    /*>>into_overridden*/ pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
         apply_overrides(self, overrides, Keys::All)
     }
 }
 
 /// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
 #[derive(Clone, Copy, PartialEq)]
-enum Keys {
+/*>>AcceptedKeys*/ enum Keys {
     Released,
     All,
 }
@@ -339,7 +339,7 @@ fn covers(override_path: &str, path: &str) -> bool {
 }
 
 /// Writes the YAML `value` at `path`, creating any missing maps along the path.
-fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
+/*>>set_at_path*/ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
     let to_error = |message: String| ScenarioError {
         path: short(path),
         ..ScenarioError::without_position(message)

@@ -61,7 +61,7 @@ pub(crate) fn escape_json(json: &str) -> Cow<'_, str> {
 }
 
 /// The no-break space, which often replaces spaces in text copied from a web page.
-const NO_BREAK: char = '\u{a0}';
+/*>>NO_BREAK_SPACE*/ const NO_BREAK: char = '\u{a0}';
 
 /// The delimiter of a Markdown code block.
 const FENCE: &str = "```";

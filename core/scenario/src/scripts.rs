@@ -95,7 +95,7 @@ impl Scenario {
     /// Returns a copy of the scenario that uses `script` for `role` during the whole run. The
     /// expectations are removed, because they describe the original policies.
     #[must_use]
-    pub fn scripted(&self, role: Role, script: Script) -> Self {
+    /*>>with_script*/ pub fn scripted(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
         scenario.policies.set_script(role, script);
         scenario
@@ -109,7 +109,7 @@ impl Scenario {
     }
 
     /// Returns whether a script for `role` would have any decision to make in this scenario.
-    pub fn suits(&self, role: Role) -> bool {
+    /*>>has_decisions_for*/ pub fn suits(&self, role: Role) -> bool {
         let scales =
             self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
         let has_choice = self.nodes.iter().map(|node| u64::from(node.count)).sum::<u64>() > 1;

@@ -10,16 +10,16 @@ use super::{
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::Gather as _;
 
-/// Short aliases for Kubernetes label keys, as in `switchyard cluster`.
+/// Pairs of a short alias and the Kubernetes label key that it stands for, as in `switchyard cluster`.
 const LABEL_ALIASES: [(&str, &str); 2] =
     [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
 
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub enum Selector<'a> {
-    /// Workers with this key and value.
+    /// Selects the workers that have a label with this key and value.
     Label(&'a str, &'a str),
-    /// A group, or all nodes of a region, its control nodes too.
+    /// Selects the group with this name, or all nodes of the region with this name, including its control nodes.
     Name(&'a str),
 }
 

@@ -195,7 +195,7 @@ impl super::Scenario {
 impl ServiceSpec {
     /// Returns the extended resources, such as GPUs, that each container holds: its requests, or
     /// its limits if it has no such requests.
-    pub fn extended(&self) -> &BTreeMap<String, u64> {
+    /*>>extended_resources*/ pub fn extended(&self) -> &BTreeMap<String, u64> {
         if self.requests.extended.is_empty() {
             &self.limits.extended
         } else {

@@ -43,7 +43,7 @@ impl Scenario {
     }
 }
 
-fn numbered<'a>(
+/*>>with_step_paths*/ fn numbered<'a>(
     alarm: Option<usize>,
     steps: impl Iterator<Item = &'a Step>,
 ) -> impl Iterator<Item = (StepPath, &'a Input)> {

@@ -103,7 +103,7 @@ fn write_block(out: &mut String, indent: usize, node: &Node) {
 
 /// Returns `node` formatted on one line if it is a leaf, or if it is simple and fits after
 /// `column`.
-fn in_one_line(node: &Node, column: usize) -> Option<String> {
+/*>>try_format_inline*/ fn in_one_line(node: &Node, column: usize) -> Option<String> {
     if is_leaf(node) {
         return Some(format_flow_style(node));
     }

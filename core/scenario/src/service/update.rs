@@ -62,7 +62,7 @@ impl UpdateStrategy {
 
 impl Budget {
     /// Returns how many of `replicas` containers must still be ready after an eviction.
-    pub fn must_stay(&self, replicas: u16) -> u16 {
+    /*>>min_ready*/ pub fn must_stay(&self, replicas: u16) -> u16 {
         match (self.min_available, self.max_unavailable) {
             (Some(portion), _) => portion.resolve_ceil(replicas),
             (None, Some(portion)) => replicas.saturating_sub(portion.resolve_ceil(replicas)),
@@ -141,7 +141,7 @@ impl Portion {
 
 struct PortionVisitor {
     /// The largest percentage.
-    max: u8,
+    /*>>max_percent*/ max: u8,
 }
 
 impl Visitor<'_> for PortionVisitor {

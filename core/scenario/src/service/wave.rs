@@ -11,7 +11,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the dependencies form a cycle. The error holds the index of a service on
     /// the cycle, and a message that lists the cycle.
-    pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
+    /*>>start_waves*/ pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
         let index_by_name: BTreeMap<_, _> = self
             .services
             .iter()

@@ -6,7 +6,7 @@ use switchyard_scenario::Scenario;
 const NODE: &str = "version: 1\nnodes: [{name: A, cpu: 4}]\n";
 const TASK: &str = "workload: [{tasks: [{work: 1s}]}]\n";
 
-fn error(text: &str) -> String {
+/*>>parse_error*/ fn error(text: &str) -> String {
     match Scenario::parse(text) {
         Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
         Err(error) => error.to_string(),

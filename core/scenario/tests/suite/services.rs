@@ -4,7 +4,7 @@ use switchyard_base::clock::Duration;
 use switchyard_scenario::{Budget, Condition, Image, Portion, Restart, Scenario, UpdateStrategy};
 
 /// Returns a scenario text with one line for each of `services`, starting at line 5.
-fn text(services: &[&str]) -> String {
+/*>>scenario_text*/ fn text(services: &[&str]) -> String {
     let lines: String = services.iter().map(|service| format!("- {{{service}}}\n")).collect();
     format!("version: 1\nnodes: [{{cpu: 4, memory: 8}}]\nuntil: 60s\nservices:\n{lines}")
 }
@@ -18,7 +18,7 @@ fn assert_error(services: &[&str], expected: &str) {
     }
 }
 
-fn read(services: &[&str]) -> Scenario {
+/*>>parse_services*/ fn read(services: &[&str]) -> Scenario {
     let text = text(services);
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
