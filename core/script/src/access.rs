@@ -8,7 +8,7 @@ use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
 use std::collections::BTreeMap;
 
 /// The methods that `state_proxy` implements, with their numbers of arguments.
-pub const METHODS: [(&str, usize); 10] = [
+/*>>PROXY_METHODS*/ pub const METHODS: [(&str, usize); 10] = [
     ("len", 0),
     ("is_empty", 0),
     ("contains", 1),
@@ -44,10 +44,11 @@ pub enum Action {
 /// The accesses in a script, keyed by the source position of the variable's name.
 pub type Accesses = BTreeMap<Position, Access>;
 
-pub fn find(ast: &AST, state: &[String]) -> Accesses {
+/*>>find_accesses*/ pub fn find(ast: &AST, state: &[String]) -> Accesses {
     let script_functions: Vec<_> = ast.iter_functions().map(|function| function.name).collect();
     let mut accesses = Accesses::new();
     ast.walk(&mut |path: &[ASTNode]| {
+        // In Rhai's `Expr::Variable`, `identifier.1` is the variable's name.
         if let [parents @ .., ASTNode::Expr(variable @ Expr::Variable(identifier, _, position))] =
             path
             && state.iter().any(|name| *name == *identifier.1)
@@ -65,7 +66,10 @@ pub fn find(ast: &AST, state: &[String]) -> Accesses {
 pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
     let expression = match node {
         ASTNode::Expr(expression) => expression,
-        ASTNode::Stmt(Stmt::Assignment(assignment)) => &assignment.1.lhs,
+        ASTNode::Stmt(Stmt::Assignment(assignment)) => {
+let (_, operands) = &**assignment;
+&operands.lhs
+}
         _ => return None,
     };
     if let Expr::Variable(identifier, _, position) = expression {
@@ -108,11 +112,11 @@ fn classify(
         (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment))))
             if std::ptr::eq(&assignment.1.lhs, operand) =>
         {
-            let is_add = assignment
-                .0
+            let (operator, operands) = &**assignment;
+let is_add = operator
                 .get_op_assignment_info()
                 .is_some_and(|(_, _, _, syntax, ..)| syntax == "+=");
-            if is_add && (depth > 0 || is_independent(&assignment.1.rhs, name)) {
+            if is_add && (depth > 0 || is_independent(&operands.rhs, name)) {
                 Action::Add
             } else {
                 Action::Assign
@@ -144,7 +148,7 @@ fn next_link(chain: &Expr) -> Option<&Expr> {
 }
 
 /// Returns the number of keys before a chain's first method call, and that call.
-fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
+/*>>depth_and_method*/ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
     let mut depth = 0;
     loop {
         let next = next_link(chain);

@@ -34,7 +34,7 @@ pub struct Context {
 }
 
 impl Context {
-    pub fn spend(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
+    /*>>spend_operations*/ pub fn spend(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
         self.operations_spent += operations;
         if self.operations_spent > self.operations_allowed {
             Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into())
@@ -45,7 +45,7 @@ impl Context {
 
     /// Refunds operations that Rhai counts for a call on a `StateProxy` but not for the same use of
     /// a plain list or map.
-    pub fn refund(&mut self, operations: u64) {
+    /*>>refund_operations*/ pub fn refund(&mut self, operations: u64) {
         self.operations_spent = self.operations_spent.saturating_sub(operations);
     }
 
@@ -76,7 +76,7 @@ thread_local! {
     static CONTEXT: RefCell<Context> = RefCell::default();
 }
 
-pub fn with<T>(change: impl FnOnce(&mut Context) -> T) -> T {
+/*>>with_current*/ pub fn with<T>(change: impl FnOnce(&mut Context) -> T) -> T {
     CONTEXT.with_borrow_mut(change)
 }
 

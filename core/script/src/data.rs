@@ -21,16 +21,24 @@ pub struct SharedRecord(Rc<(RecordKind, Vec<Datum>)>);
 
 impl SharedRecord {
     pub fn kind(&self) -> RecordKind {
-        self.0.0
-    }
+        let (kind, _) = &*self.0;
+*kind
+}
+
+/// Returns the values of the record's fields, in the order of [`RecordKind::fields`].
+fn values(&self) -> &[Datum] {
+let (_, values) = &*self.0;
+values
+}
 
     pub fn field(&self, name: &str) -> Option<Dynamic> {
         let index = self.kind().fields().iter().position(|field| *field == name)?;
-        self.0.1.get(index).cloned().map(to_dynamic)
+        self.values().get(index).cloned().map(to_dynamic)
     }
 
-    pub fn is_same(&self, other: &Self) -> bool {
-        self.kind() == other.kind() && self.0.1.last() == other.0.1.last()
+    /// Returns whether both records describe the same task, node or service. The last field of a record identifies it.
+pub fn is_same(&self, other: &Self) -> bool {
+        self.kind() == other.kind() && self.values().last() == other.values().last()
     }
 }
 
@@ -56,7 +64,7 @@ pub fn to_datum(value: &Dynamic) -> Result<Datum, Fault> {
     })
 }
 
-fn datum(value: &Dynamic) -> Option<Datum> {
+/*>>try_to_datum*/ fn datum(value: &Dynamic) -> Option<Datum> {
     let scalar = (value.as_float().map(Datum::Real))
         .or_else(|_| value.as_int().map(Datum::Integer))
         .or_else(|_| value.as_bool().map(Datum::Flag))
@@ -71,7 +79,7 @@ fn datum(value: &Dynamic) -> Option<Datum> {
             .collect::<Option<_>>()
             .map(Datum::Map)
     } else if let Some(record) = value.read_lock::<SharedRecord>() {
-        Some(Datum::Record(record.0.0, record.0.1.clone()))
+        Some(Datum::Record(record.kind(), record.values().to_vec()))
     } else {
         (value.is_string() || value.is_char()).then(|| Datum::Text(value.to_string()))
     }
@@ -91,7 +99,7 @@ pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
 }
 
 /// Returns the [`Datum::size`] that `value` would have after conversion.
-pub fn size(value: &Dynamic) -> u64 {
+/*>>datum_size*/ pub fn size(value: &Dynamic) -> u64 {
     entry_count(value, DEPTH_MAX + 1).unwrap_or(u32::MAX.into())
 }
 
@@ -105,7 +113,8 @@ fn entry_count(value: &Dynamic, depth: usize) -> Option<u64> {
             .read_lock::<Map>()?
             .iter()
             .map(|(key, entry)| {
-                Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?)
+                // The key and the value count as one entry each, plus their contents.
+Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?)
             })
             .sum()
     } else if value.is_string() {

@@ -75,7 +75,7 @@ pub fn new() -> Engine {
 }
 
 /// Notifies a state variable's `StateProxy` of how `node`, which is about to run, will access it.
-fn announce(node: ASTNode, scope: &mut Scope) {
+/*>>announce_access*/ fn announce(node: ASTNode, scope: &mut Scope) {
     if let Some((name, position)) = access::accessed_variable(node)
         && let Some(access) =
             context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
@@ -87,7 +87,7 @@ fn announce(node: ASTNode, scope: &mut Scope) {
 
 /// Replaces a `StateProxy` with the variable's full value for the rest of the call, if the proxy
 /// cannot handle this use.
-fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
+/*>>load_if_needed*/ fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     let Some(variable) = variable else { return Ok(()) };
     let loaded = variable
         .write_lock::<StateProxy>()

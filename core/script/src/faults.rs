@@ -11,7 +11,7 @@ use switchyard_base::interpreter::{Fault, RecordKind};
 const QUOTED_ERROR_MAX: usize = 200;
 
 /// Python keywords and their Rhai equivalents.
-const PYTHON: [(&str, &str); 7] = [
+/*>>PYTHON_KEYWORDS*/ const PYTHON: [(&str, &str); 7] = [
     ("elif", "else if"),
     ("and", "&&"),
     ("or", "||"),
@@ -22,7 +22,7 @@ const PYTHON: [(&str, &str); 7] = [
 ];
 
 /// The names that are suggested for a function that does not exist.
-const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
+/*>>SUGGESTED_FUNCTIONS*/ const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
 const POWER_ADVICE: &str = "a power is written pow(x, y)";
@@ -30,7 +30,7 @@ pub const NESTED_TOO_DEEPLY: &str = "lists and maps are nested too deeply";
 pub const STATE_IS_READ_ONLY: &str =
     "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
 
-pub fn too_large(max: u64) -> Fault {
+/*>>state_too_large*/ pub fn too_large(max: u64) -> Fault {
     Fault::new(0, format!("the state has more than {max} entries"))
 }
 
@@ -40,7 +40,7 @@ pub fn to_rhai_error(fault: Fault) -> Box<EvalAltResult> {
 }
 
 /// The source of a script, and the names of its state variables.
-pub struct Source<'a> {
+/*>>ScriptSource*/ pub struct Source<'a> {
     pub text: &'a str,
     pub state_names: &'a [String],
 }
@@ -50,7 +50,7 @@ fn strip_comment(line: &str) -> &str {
 }
 
 /// Returns the identifiers and numbers in `text`, skipping comments.
-pub fn words(text: &str) -> impl Iterator<Item = &str> {
+/*>>word_tokens*/ pub fn words(text: &str) -> impl Iterator<Item = &str> {
     text.lines()
         .flat_map(|line| strip_comment(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
         .filter(|word| !word.is_empty())
@@ -233,7 +233,7 @@ impl Source<'_> {
 
     /// Reports an unknown function or wrong argument types. `signature` has the form
     /// `name (type, type)`.
-    fn no_function(&self, signature: &str) -> Fault {
+    /*>>unknown_function*/ fn no_function(&self, signature: &str) -> Fault {
         let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
         if name == "^" {
             return Fault::new(0, POWER_ADVICE);

@@ -59,6 +59,7 @@ pub fn serve(request: Request<'_>) -> Reply {
 /// Answers a request of a simulation in another program.
 #[doc(hidden)]
 pub fn serve_remote(Message { mut request, version, variables, next }: Message<'_>) -> Answer {
+    // Version 0 stands for the script's initial state.
     if let Some(call) = request.call.as_mut().filter(|_| version != 0) {
         let state = variables
             .map(State::new)
@@ -77,7 +78,7 @@ pub fn serve_remote(Message { mut request, version, variables, next }: Message<'
 
 /// Compiles the script unless it is cached, and handles the request. If `use_initial_state` is set,
 /// the script's initial state replaces the state in the call.
-fn answer(Request { source, params, call }: Request<'_>, use_initial_state: bool) -> Reply {
+/*>>handle_request*/ fn answer(Request { source, params, call }: Request<'_>, use_initial_state: bool) -> Reply {
     let run = |engine: &mut rhai::Engine, programs: &mut Vec<Program>| {
         match programs.iter().position(|program| program.is_compiled_from(source, &params)) {
             Some(index) => programs[..=index].rotate_right(1),

@@ -47,7 +47,7 @@ pub fn register(engine: &mut Engine) {
     }
 }
 
-fn number(value: &Dynamic) -> RhaiResult<f64> {
+/*>>to_number*/ fn number(value: &Dynamic) -> RhaiResult<f64> {
     let number = value.as_float().or_else(|_| value.as_int().map(|integer| integer as f64));
     number.map_err(|_| to_rhai_error(Fault::new(0, "this function takes numbers")))
 }
@@ -109,7 +109,7 @@ fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
     })
 }
 
-fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult<T> {
+/*>>with_rng*/ fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult<T> {
     context::with(|context| context.rng.as_mut().map(draw)).ok_or_else(|| {
         to_rhai_error(Fault::new(
             0,

@@ -32,7 +32,7 @@ pub struct Program {
     /// The variable names for the values in [`ScriptOutline::state`].
     state_names: Vec<String>,
     /// Each function's name and parameter names.
-    arguments: Vec<(String, Vec<ImmutableString>)>,
+    /*>>signatures*/ arguments: Vec<(String, Vec<ImmutableString>)>,
     pub outline: ScriptOutline,
     /// The state built from [`ScriptOutline::state`].
     pub initial_state: State,
@@ -210,7 +210,7 @@ fn xor_line(ast: &AST) -> Option<u32> {
     lines.into_iter().min().map(|line| line as u32)
 }
 
-fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
+/*>>find_unused_names*/ fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
     let mut used = Vec::new();
     ast.walk(&mut |path: &[ASTNode]| record_use(path, &mut used));
     // Closures are compiled to functions with a `$` in their name.

@@ -35,7 +35,7 @@ impl StateProxy {
         }
     }
 
-    pub fn announce(&mut self, access: Access) {
+    /*>>announce_access*/ pub fn announce(&mut self, access: Access) {
         self.access = access;
         self.is_announced = true;
     }
@@ -51,7 +51,7 @@ impl StateProxy {
         Ok(Some(if context.store.is_pure { value.into_read_only() } else { value }))
     }
 
-    fn entry(&self, key: Key) -> Vec<Key> {
+    /*>>entry_path*/ fn entry(&self, key: Key) -> Vec<Key> {
         self.path.iter().cloned().chain([key]).collect()
     }
 
@@ -65,7 +65,7 @@ impl StateProxy {
     }
 
     /// Returns the path of `self[key]`.
-    fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> RhaiResult<Vec<Key>> {
+    /*>>indexed_path*/ fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> RhaiResult<Vec<Key>> {
         let mismatch = |expected: &str| {
             let found = engine.map_type_name(key.type_name());
             EvalAltResult::ErrorMismatchDataType(
@@ -192,7 +192,7 @@ fn call(
     cx.call_native_fn_raw(method.trim_end_matches('='), true, &mut call_arguments)
 }
 
-fn on_map(
+/*>>call_map_method*/ fn on_map(
     context: &mut Context,
     proxy: &StateProxy,
     method: &str,
@@ -233,7 +233,7 @@ fn on_map(
     }))
 }
 
-fn on_list(
+/*>>call_list_method*/ fn on_list(
     context: &mut Context,
     proxy: &StateProxy,
     len: usize,
@@ -321,12 +321,12 @@ fn is_container(value: Option<&Datum>) -> bool {
     matches!(value, Some(Datum::List(_) | Datum::Map(_)))
 }
 
-fn name(key: &Dynamic) -> Option<Key> {
+/*>>to_name_key*/ fn name(key: &Dynamic) -> Option<Key> {
     key.as_immutable_string_ref().ok().map(|name| Key::Name(name.to_string()))
 }
 
 /// Resolves `index` in a list of length `len`. A negative index counts from the end.
-fn offset(len: usize, index: i64) -> Option<usize> {
+/*>>resolve_index*/ fn offset(len: usize, index: i64) -> Option<usize> {
     usize::try_from(if index < 0 { index + len as i64 } else { index })
         .ok()
         .filter(|index| *index < len)

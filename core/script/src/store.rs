@@ -17,7 +17,7 @@ pub struct Store {
     pub is_pure: bool,
     pub edits: Vec<Edit>,
     /// The size of `edits`, in entries.
-    logged: u64,
+    /*>>log_size*/ logged: u64,
     /// The cells read by a pure (read-only) call. Holds at most one more than [`READS_MAX`].
     reads: Vec<CellHash>,
 }
@@ -27,8 +27,8 @@ impl Store {
         Self { state, is_pure, ..Self::default() }
     }
 
-    /// Records that the call's result depends on the value at a path.
-    pub fn note_read(&mut self, path: &[Key]) {
+    /// Records that the result of a pure (read-only) call depends on the value at `path`. Does nothing in other calls.
+    /*>>record_read*/ pub fn note_read(&mut self, path: &[Key]) {
         if self.is_pure {
             for cell in cells_read(path) {
                 if self.reads.len() <= READS_MAX && !self.reads.contains(&cell) {

@@ -12,7 +12,7 @@ use switchyard_base::interpreter::{Call, CallResult, Datum, Reply, Request, Stat
 use switchyard_script::{serve, serve_remote};
 
 /// Counts the bytes that a thread allocates, which include every copy that Rhai makes.
-struct Counting;
+/*>>CountingAllocator*/ struct Counting;
 
 thread_local! {
     static ALLOCATED: Cell<usize> = const { Cell::new(0) };
@@ -39,7 +39,7 @@ static ALLOCATOR: Counting = Counting;
 type Interpreter = fn(Request<'_>) -> Reply;
 
 /// Sends `request` through the serialised remote protocol, as the web page does.
-fn through_bytes(request: Request<'_>) -> Reply {
+/*>>serve_serialised*/ fn through_bytes(request: Request<'_>) -> Reply {
     let send = |message: &remote::Message<'_>| {
         let request_bytes = postcard::to_allocvec(message).unwrap();
         let reply_bytes =
@@ -120,7 +120,7 @@ const WRITES: &[&str] = &[
     "m.z = m; m.z.a = 7; m = m.z; m.a += 1;",
 ];
 
-const MISTAKES: &[&str] = &[
+/*>>INVALID_USES*/ const MISTAKES: &[&str] = &[
     "l[3]",
     "l[-4]",
     "l[0.5]",
@@ -217,11 +217,12 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
         let cost = |entries: i64| {
             let mut instance = Instance::new(interpreter, source.to_owned());
             (0..entries).for_each(|index| drop(instance.call("fill", index).unwrap()));
-            let before = [ALLOCATED.get(), SENT.get()];
+            let allocated_before = ALLOCATED.get();
+let sent_before = SENT.get();
             let calls = (0..20).flat_map(|index| [("churn", index), ("peek", index)]);
             let operations: u64 =
                 calls.map(|(name, index)| instance.call(name, index).unwrap().operations).sum();
-            [operations as usize, ALLOCATED.get() - before[0], SENT.get() - before[1]]
+            [operations as usize, ALLOCATED.get() - allocated_before, SENT.get() - sent_before]
         };
         let small = cost(30);
         let large = cost(3_000);
