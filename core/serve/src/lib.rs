@@ -34,7 +34,7 @@ pub struct Server {
 }
 
 /// The target of an HTTP request.
-pub struct Target<'a> {
+/*>>RequestTarget*/ pub struct Target<'a> {
     /// Path and query, as they were sent.
     pub url: &'a str,
     /// The decoded, relative path. Invariant: no component leads to a parent directory on any
@@ -126,8 +126,7 @@ fn is_this_machine(host: &str) -> bool {
     HOSTS.iter().any(|allowed| allowed.eq_ignore_ascii_case(name))
 }
 
-/// Returns the relative path in `url`, or `None` if it leads to a parent directory, or on Windows
-/// to a drive or an alternate data stream.
+/// Returns the decoded, relative path in `url`, or `None` if it is malformed or could lead to a parent directory, a Windows drive or an alternate data stream.
 fn path_of(url: &str) -> Option<String> {
     let path = percent_decode_str(url.strip_prefix('/')?.split('?').next()?).decode_utf8().ok()?;
     let parts: Vec<_> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();

@@ -16,14 +16,14 @@ impl Reply {
 
     /// Streams a file as `application/octet-stream`, which browsers neither run nor display.
     /// Returns `None` if `path` is not a readable file.
-    pub fn bytes(path: &Path) -> Option<Self> {
+    /*>>from_file*/ pub fn bytes(path: &Path) -> Option<Self> {
         // Opening a pipe would wait for its writer.
         let file = path.is_file().then(|| File::open(path).ok())??;
         Some(Self(Response::from_file(file).boxed()).with_media_type_of(""))
     }
 
     /// Creates a 404 response.
-    pub fn missing() -> Self {
+    /*>>not_found*/ pub fn missing() -> Self {
         Self::refusal(404, "there is no such file")
     }
 
@@ -39,7 +39,7 @@ impl Reply {
 
     /// Adds a header, such as `Allow: GET`. Returns a 400 response instead if `line` is not a valid
     /// header.
-    pub fn with(self, line: &str) -> Self {
+    /*>>with_header*/ pub fn with(self, line: &str) -> Self {
         match line.parse::<Header>() {
             Ok(header) => Self(self.0.with_header(header)),
             Err(()) => Self::refusal(400, "the request has a character that no header may have"),
@@ -52,7 +52,7 @@ impl Reply {
     }
 
     /// Returns whether the status is 404.
-    pub fn is_missing(&self) -> bool {
+    /*>>is_not_found*/ pub fn is_missing(&self) -> bool {
         self.0.status_code() == 404
     }
 

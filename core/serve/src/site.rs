@@ -57,7 +57,7 @@ pub fn uncached_site_file(folder: &Path, target: &Target) -> Reply {
     }
 }
 
-fn bytes_within(folder: &Path, file: &Path) -> Option<Reply> {
+/*>>file_reply_within*/ fn bytes_within(folder: &Path, file: &Path) -> Option<Reply> {
     let folder = folder.canonicalize().ok()?;
     let file = file.canonicalize().ok()?;
     Reply::bytes(file.starts_with(folder).then_some(&file)?)
