@@ -236,8 +236,9 @@ pub fn scenario(key: &str) -> Option<Scenario> {
 }
 
 /// Returns the scenario that the web page opens with.
-pub fn opening() -> Scenario {
-    scenario(TITLES[0].0).expect("it is in the table")
+/*>>default_scenario*/ pub fn opening() -> Scenario {
+    let (key, _) = TITLES[0];
+scenario(key).expect("it is in the table")
 }
 
 /// Returns the key of the built-in scenario that equals `scenario`, if there is one.

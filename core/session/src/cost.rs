@@ -12,7 +12,7 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, MessageKind, Sink, Si
 use switchyard_world::world::World;
 
 /// The minimum and maximum number of workers that a scenario is scaled to.
-pub const WORKERS: [u16; 2] = [5, 5_000];
+/*>>WORKER_COUNT_RANGE*/ pub const WORKERS: [u16; 2] = [5, 5_000];
 
 /// Messages that are sent in a second of simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -29,7 +29,7 @@ pub struct MessageCost {
 
 impl MessageCost {
     /// Returns the total number of messages per second.
-    pub fn all(&self) -> f64 {
+    /*>>total*/ pub fn all(&self) -> f64 {
         self.heartbeats + self.tasks + self.consensus
     }
 }
@@ -37,7 +37,7 @@ impl MessageCost {
 /// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and
 /// the same load per worker. Drops script steps that refer to removed workers, and the
 /// expectations, which apply only to the original size.
-pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
+/*>>scale_to_workers*/ pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
     let original_count = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
     let mut original_so_far = 0;

@@ -169,8 +169,8 @@ pub fn exercise(key: &str) -> Option<Exercise> {
     Some(read(key, text).expect("a test reads every exercise"))
 }
 
-/// Returns the exercise that uses `scenario`, in the latest version that does.
-pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
+/// Returns the built-in exercise that uses `scenario`: a current version if one does, and otherwise the earliest released version that does.
+/*>>find_by_scenario*/ pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
     released::current()
         .chain(released::all())
         .find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
@@ -178,7 +178,7 @@ pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
 
 /// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its
 /// default seed or one of `student_seeds`.
-fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -> Option<Exercise> {
+/*>>adapt_to_run*/ fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -> Option<Exercise> {
     if student_seeds.contains(&scenario.seed) {
         exercise.scenario.seed = scenario.seed;
     }

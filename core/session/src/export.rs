@@ -106,7 +106,7 @@ impl<'a> Report<'a> {
     }
 
     /// Returns whether every expectation of the scenario is met.
-    pub fn is_met(&self) -> bool {
+    /*>>meets_expectations*/ pub fn is_met(&self) -> bool {
         self.claims.iter().all(Claim::is_met)
     }
 }

@@ -67,7 +67,7 @@ pub struct Link {
 
 impl Link {
     /// Creates a link to the start of `scenario`.
-    pub fn to(scenario: Scenario) -> Self {
+    /*>>from_scenario*/ pub fn to(scenario: Scenario) -> Self {
         Self {
             scenario,
             tree: Tree::single_branch(Vec::new()),
@@ -143,7 +143,7 @@ impl From<Link> for RunLink {
 
 impl RunLink {
     /// Creates a link to the start of the run that `config` describes.
-    pub fn to(config: RunConfig) -> Self {
+    /*>>from_config*/ pub fn to(config: RunConfig) -> Self {
         Self { link: Link::to(config.scenario), additions: config.additions }
     }
 
@@ -226,7 +226,7 @@ impl std::error::Error for LinkError {}
 /// The JSON payload of a link, in both the current and the previous format.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-struct Packed {
+/*>>LinkPayload*/ struct Packed {
     engine: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     builtin: Option<String>,
@@ -544,6 +544,7 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     }
 }
 
+/// Compresses `bytes` with zlib at level 9, and encodes the result as base64url.
 #[doc(hidden)]
 pub fn pack(bytes: &[u8]) -> String {
     URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(bytes, 9))

@@ -90,7 +90,7 @@ pub struct Race {
     /// The results of the finished seeds.
     outcomes: Vec<HeatOutcome>,
     /// The runs of all lanes with the current seed, or `None` once all seeds are finished.
-    heat: Option<Heat>,
+    /*>>seed_run*/ heat: Option<Heat>,
 }
 
 impl Race {
@@ -115,8 +115,8 @@ impl Race {
     ) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
         let lanes = lane_configs(base, settings)?;
-        let heat = Some(Heat::new(&lanes, lanes[0].config.scenario.seed)?);
-        Ok(Self { lanes, seeds, outcomes: Vec::new(), heat })
+        let seed_run = Some(Heat::new(&lanes, lanes[0].config.scenario.seed)?);
+        Ok(Self { lanes, seeds, outcomes: Vec::new(), heat: seed_run })
     }
 
     /// Advances each lane by about `steps` steps, and returns whether the race is finished.
@@ -124,11 +124,11 @@ impl Race {
     /// # Errors
     /// Returns an error if two lanes turn out to have different tasks, or if a script stops a lane.
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
-        let Some(heat) = &mut self.heat else { return Ok(true) };
-        if !heat.advance(&self.lanes, steps)? {
+        let Some(seed_run) = &mut self.heat else { return Ok(true) };
+        if !seed_run.advance(&self.lanes, steps)? {
             return Ok(false);
         }
-        self.outcomes.push(heat.outcome(&self.lanes));
+        self.outcomes.push(seed_run.outcome(&self.lanes));
         let done = self.outcomes.len() as u32;
         self.heat = if done < self.seeds {
             Some(Heat::new(
@@ -147,7 +147,7 @@ impl Race {
     /// # Errors
     /// Returns an error if a lane fails, as for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
+    /*>>run_to_end*/ pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
         self.finish_with_percentiles(on_progress).map(|(table, _)| table)
     }
 
@@ -155,18 +155,18 @@ impl Race {
     /// seeds.
     #[doc(hidden)]
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish_with_percentiles(
+    /*>>run_to_end_with_percentiles*/ pub fn finish_with_percentiles(
         self,
         on_progress: &(dyn Fn(f64) + Sync),
     ) -> Result<(Table, Vec<LanePercentiles>), Refused> {
         let lanes = &self.lanes;
         let first_seed = self.lanes[0].config.scenario.seed;
         let run_seed = |seed_index: usize, on_progress: &dyn Fn(f64)| {
-            let mut heat = Heat::new(lanes, first_seed.wrapping_add(seed_index as u64))?;
-            while !heat.advance(lanes, PROGRESS_STEPS)? {
-                on_progress(heat.progress(lanes));
+            let mut seed_run = Heat::new(lanes, first_seed.wrapping_add(seed_index as u64))?;
+            while !seed_run.advance(lanes, PROGRESS_STEPS)? {
+                on_progress(seed_run.progress(lanes));
             }
-            Ok(heat.outcome(lanes))
+            Ok(seed_run.outcome(lanes))
         };
         let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
         let percentiles = |lane| {
@@ -179,7 +179,7 @@ impl Race {
 
     /// Returns the finished fraction of the race, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        let current = self.heat.as_ref().map_or(0.0, |heat| heat.progress(&self.lanes));
+        let current = self.heat.as_ref().map_or(0.0, |seed_run| seed_run.progress(&self.lanes));
         (self.outcomes.len() as f64 + current) / f64::from(self.seeds)
     }
 

@@ -51,10 +51,10 @@ pub const EVENTS_MAX: usize = 200_000;
 pub struct Session {
     config: Rc<RunConfig>,
     /// The ID of the current run. Each replacement of the scenario gets a new one.
-    run: u32,
+    /*>>run_id*/ run: u32,
     branches: Vec<Branch>,
     /// The counters for branch IDs, trace revisions and run IDs.
-    next: NextIds,
+    /*>>next_ids*/ next: NextIds,
     /// The index of the current branch in `branches`.
     current: usize,
     /// The state of the current branch at the current time.
@@ -83,7 +83,7 @@ impl NextIds {
 
 /// The reason why an action was rejected, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rejected(pub String);
+/*>>ActionRejected*/ pub struct Rejected(pub String);
 
 impl Session {
     /// Creates a session at the start of `scenario`.
@@ -168,7 +168,7 @@ impl Session {
 
     /// Returns how the kube-scheduler would place the waiting `task` now; see
     /// [`World::preview_placement`].
-    pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
+    /*>>preview_placement*/ pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
         self.snapshot.world.preview_placement(task)
     }
 
@@ -193,7 +193,7 @@ impl Session {
         self.snapshot.world.until()
     }
 
-    /// Returns whether no events or user inputs remain.
+    /// Returns whether the run has ended: no events or user inputs remain, or a script has stopped it.
     pub fn is_over(&self) -> bool {
         self.branches[self.current].is_over(&self.snapshot)
     }
@@ -247,13 +247,13 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the input would be rejected, with the reason.
-    pub fn allows(&self, input: &Input) -> Result<(), Rejected> {
+    /*>>check_input*/ pub fn allows(&self, input: &Input) -> Result<(), Rejected> {
         self.snapshot.world.allows(input).map_err(Rejected)
     }
 
     /// Returns the time up to which the current branch has been simulated, which is the end of the
     /// timeline slider. It is never before [`Session::now`].
-    pub fn known_until(&self) -> Time {
+    /*>>simulated_until*/ pub fn known_until(&self) -> Time {
         self.branches[self.current].simulated_until().max(self.now())
     }
 
@@ -362,7 +362,7 @@ impl Session {
 
     /// Returns the ID of the current run. It changes when the scenario is replaced, and changes
     /// back when that is undone.
-    pub fn run(&self) -> u32 {
+    /*>>run_id*/ pub fn run(&self) -> u32 {
         self.run
     }
 }

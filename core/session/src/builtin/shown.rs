@@ -21,10 +21,10 @@ use switchyard_world::expect::{Claim, claims};
 use switchyard_world::world::World;
 
 /// A policy family (queueing, load balancing and so on) for which a scenario selects a policy.
-pub trait Slot: Family + Sized {
+/*>>PolicySlot*/ pub trait Slot: Family + Sized {
     /// The path of the family's policy in a scenario, in the form that [`Scenario::with`] accepts.
     const PATH: &'static str;
-    /// Returns the key of this family's policy at the start of `scenario`.
+    /// Returns the key of this family's policy at the start of `scenario`: the first if there are several, or an empty string if an optional policy is absent.
     fn key_in(scenario: &Scenario) -> &'static str;
 }
 
@@ -98,7 +98,7 @@ pub use self::neighbours as beside;
 
 /// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated
 /// expectations. Returns `None` if the overrides are rejected or the scenario does not run.
-pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Claim>> {
+/*>>evaluate_expectations*/ pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Claim>> {
     let scenario = match (overrides, &scenario.control) {
         ([], _) => scenario.clone(),
         // The new protocol keeps the cluster size, timers and disks of the current one.
@@ -125,7 +125,7 @@ fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
 
 /// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations
 /// under each of `alternatives`.
-pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
+/*>>demonstrates_policy*/ pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
     matching::<F>(name, key).is_some_and(|(candidate, _)| {
         failing_count::<F>(&candidate, alternatives) == alternatives.len()
     })
@@ -163,14 +163,14 @@ pub fn best_example<F: Slot>(
     let mut candidates: Vec<_> = candidates
         .map(|(name, (candidate, length))| (non_default_count(&candidate), candidate, length, name))
         .collect();
-    candidates.order_by_key(|candidate| candidate.0);
+    candidates.order_by_key(|(complexity, ..)| *complexity);
     // Run the simplest scenarios first, and the others only if none of those demonstrates the
     // policy.
-    candidates.chunk_by(|a, b| a.0 == b.0).find_map(|group| {
+    candidates.chunk_by(|(complexity, ..), (next_complexity, ..)| complexity == next_complexity).find_map(|group| {
         let ranks = group.iter().map(|(_, candidate, length, name)| {
             (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name)
         });
-        ranks.filter(|rank| rank.0 < alternatives.len()).min().map(|rank| rank.2)
+        ranks.filter(|(passing_count, ..)| *passing_count < alternatives.len()).min().map(|(.., name)| name)
     })
 }
 
@@ -180,7 +180,7 @@ pub use self::best_example as shown;
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
 /// Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test
 /// those features and not the policies.
-fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
+/*>>scenario_using_policy*/ fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) =
         SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;

@@ -17,7 +17,7 @@ use switchyard_consensus::{Milestone, Role};
 use switchyard_scenario::Step;
 use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 
-/// The maximum number of links in a chain.
+/// The maximum number of links in a chain. A longer chain is cut off, with the origin [`Origin::Forgotten`].
 pub const LINKS_MAX: usize = 256;
 /// The number of recent events of a task or container that are searched for one at a particular
 /// site.
@@ -98,8 +98,7 @@ pub fn chain(session: &Session, seq: Seq) -> Option<Chain> {
     CausalHistory::from_session(session).chain(seq)
 }
 
-/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns
-/// `None` if the event came from outside the simulated system.
+/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns `None` if the event is no longer retained, came from outside the simulated system, or has no known cause.
 pub fn cause(session: &Session, seq: Seq) -> Option<(EdgeKind, Seq)> {
     let history = CausalHistory::from_session(session);
     let (edge, cause, _) = history.step(history.trace.get(seq)?).ok()?;
@@ -150,7 +149,7 @@ impl<'a> CausalHistory<'a> {
     }
 
     /// Returns the cause of `event`, or its origin as `Err` if the chain ends there.
-    fn step(&self, event: &Event) -> Result<Reason, Origin> {
+    /*>>cause_or_origin*/ fn step(&self, event: &Event) -> Result<Reason, Origin> {
         if event.cause.is_none()
             && let Some(origin) = self.external_origin(event)
         {
@@ -214,7 +213,7 @@ impl<'a> CausalHistory<'a> {
 
     /// Returns the event in which a task released the processor at the instant when the task of
     /// `event` started.
-    fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
+    /*>>processor_release*/ fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
         let simultaneous =
             events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);

@@ -24,12 +24,12 @@ pub struct Cone {
 
 impl Cone {
     /// Returns whether `event` is in the causal past of the cone's event.
-    pub fn has_past(&self, event: &Event) -> bool {
+    /*>>past_contains*/ pub fn has_past(&self, event: &Event) -> bool {
         !is_loss(&event.kind) && self.past.get(&event.site).is_some_and(|last| event.seq <= *last)
     }
 
     /// Returns whether `event` is in the causal future of the cone's event.
-    pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
+    /*>>future_contains*/ pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
         match send_seq(&event.kind)
             .filter(|_| is_loss(&event.kind))
             .and_then(|sent| trace.get(sent))

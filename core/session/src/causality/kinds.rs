@@ -1,4 +1,4 @@
-//! External events: the kinds at which a causal chain ends.
+//! Predicates that classify events, mostly to recognise the external events at which a causal chain ends.
 
 use switchyard_consensus::{Milestone, Role};
 use switchyard_scenario::Input;

@@ -19,11 +19,11 @@ pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Ev
 
 /// The explanation of an event: the kind of relation, the main cause, and an optional contributing
 /// cause.
-pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
+/*>>Explanation*/ pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 
 /// Explains a dropped message. The main cause is the fault that blocked it, and the send event
 /// contributes.
-pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
+/*>>explain_message_loss*/ pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::MessageDropped { message, reason, .. } = event.kind else { return None };
     let sent = trace.get(message)?;
     let obstacle = events_before(trace, event.seq).find(|earlier| match reason {
@@ -38,7 +38,7 @@ pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
 }
 
 /// Explains why a node was declared dead.
-pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
+/*>>explain_node_down*/ pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
     let last_received = events_before(trace, event.seq).find(|earlier| {
         let sent =
@@ -52,7 +52,7 @@ pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
 }
 
 /// Explains why a control node starts an election.
-pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
+/*>>explain_election_start*/ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     if !is_candidacy(&event.kind) {
         return None;
     }

@@ -27,7 +27,7 @@ const TEXT_MAX: usize = 1_000_000;
 /// The maximum number of goals, choices, hints, overrides, inputs or tests.
 const PARTS_MAX: usize = 32;
 /// The maximum length of a student ID, in characters.
-const STUDENT_MAX: usize = 100;
+/*>>STUDENT_ID_LENGTH_MAX*/ const STUDENT_MAX: usize = 100;
 /// The maximum number of simulation steps in a teacher's exercise. Every input of a student replays
 /// the whole run.
 const STEPS_MAX: u64 = 1_000_000;
@@ -212,6 +212,7 @@ impl Assignment {
             rules = serde_json::json!([rules, file.variants, file.student_seeds, guards]);
         }
         rules.sort_all_objects();
+        // The shift keeps 48 bits, which are 12 hex digits.
         let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
         let assignment = Self {
             name,
@@ -288,7 +289,7 @@ impl Assignment {
     }
 
     /// Returns the index of a prediction's correct choice, and the time at which it becomes true.
-    pub fn answer(&self) -> Option<(usize, Time)> {
+    /*>>correct_choice*/ pub fn answer(&self) -> Option<(usize, Time)> {
         let mut session =
             Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
         session.seek(self.file.at);
@@ -339,7 +340,7 @@ impl Assignment {
     /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter
     /// case it contains their grade. A code exercise has no completion code and returns
     /// [`Refused::Unknown`].
-    pub fn code(&self, inputs: &[Step]) -> Result<String, Refused> {
+    /*>>completion_code*/ pub fn code(&self, inputs: &[Step]) -> Result<String, Refused> {
         if self.coding.is_some() {
             return Err(Refused::Unknown(self.name.clone()));
         }

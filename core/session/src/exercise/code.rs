@@ -14,7 +14,7 @@ use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
 
 /// The prefix of a code, which identifies the format's version.
-pub(super) const FORMAT: &str = "SY1";
+/*>>CODE_PREFIX*/ pub(super) const FORMAT: &str = "SY1";
 /// The maximum accepted length of a code, in characters.
 pub const CODE_LIMIT: usize = 4_000;
 /// The maximum decompressed size of a code's inputs, in bytes.
@@ -30,7 +30,7 @@ const COMPRESSION_LEVEL: u8 = 9;
 
 /// The result of verifying a valid completion code.
 #[derive(Clone, Debug)]
-pub struct Solved {
+/*>>VerifiedSolution*/ pub struct Solved {
     /// The solved exercise.
     pub exercise: Exercise,
     /// The inputs that solve the exercise.
@@ -43,7 +43,7 @@ pub struct Solved {
 
 /// The run in which a completion code's inputs solve the exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Replayed {
+/*>>ReplayMatch*/ pub enum Replayed {
     /// The exact run for which the code was issued.
     Same,
     /// A different run with the same inputs, because the program has changed since.
@@ -54,7 +54,7 @@ pub enum Replayed {
 
 /// The reason why a completion code is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refused {
+/*>>CodeError*/ pub enum Refused {
     /// The text does not have the form of a code.
     NoCode(String),
     /// The named exercise does not exist.
@@ -123,18 +123,19 @@ pub(super) fn versioned_name(exercise: &Exercise) -> String {
 }
 
 /// Returns the name of the exercise that `code` is for.
-pub fn name_in(code: &str) -> Option<&str> {
-    Some(code.trim().strip_prefix(FORMAT)?.strip_prefix('.')?.split_once('.')?.0)
+/*>>exercise_name_in_code*/ pub fn name_in(code: &str) -> Option<&str> {
+    let (name, _) = code.trim().strip_prefix(FORMAT)?.strip_prefix('.')?.split_once('.')?;
+Some(name)
 }
 
 /// Returns the student ID in `code`, if the code is intact and has one.
-pub fn student_in(code: &str) -> Option<String> {
+/*>>student_id_in_code*/ pub fn student_in(code: &str) -> Option<String> {
     unpack(name_in(code)?, code.trim().splitn(3, '.').nth(2)?)?.student
 }
 
 /// Selects one of `seeds` by hashing the student ID. Case is ignored, since course management
 /// systems change it.
-pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
+/*>>student_seed*/ pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
     Some(
         seeds
             [xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize],

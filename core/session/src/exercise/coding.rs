@@ -41,12 +41,12 @@ table! {
 
 /// The rules of a code exercise.
 #[derive(Clone, Debug)]
-pub struct Coding {
+/*>>CodeExerciseRules*/ pub struct Coding {
     role: Role,
     starter_script: String,
     seed_count: u32,
     pub(super) tests: Vec<Test>,
-    /// Invariant: not empty; the first is the exercise's scenario.
+    /// The variants of the scenario. Invariant: not empty; the first is the exercise's unchanged scenario.
     variants: Vec<Variant>,
 }
 
@@ -127,7 +127,7 @@ impl Coding {
     }
 
     /// Returns the starter script that a student begins with.
-    pub fn start(&self) -> Script {
+    /*>>starter_script*/ pub fn start(&self) -> Script {
         Script::new(&self.starter_script)
     }
 
@@ -192,7 +192,7 @@ impl Coding {
 }
 
 /// Checks a test, and returns the scenario under its reference policy if it has one.
-fn check(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig>, String> {
+/*>>check_test*/ fn check(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig>, String> {
     let Test { metric, min, max, reference, .. } = test;
     let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
     if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {

@@ -12,7 +12,7 @@ use switchyard_scenario::{Additions, RunConfig, Scenario, from_text};
 use switchyard_trace::predicate::Predicate;
 
 /// The inputs that an exercise may allow, which are those that the web page has a control for.
-pub const INPUTS: [&str; 12] = [
+/*>>SUPPORTED_INPUTS*/ pub const INPUTS: [&str; 12] = [
     "crash",
     "restart",
     "pause",
@@ -136,7 +136,7 @@ impl Test {
 /// A localised text: either one string for all languages, or `{en: …, zh: …}`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Value", into = "Value")]
-pub struct Words {
+/*>>LocalisedText*/ pub struct Words {
     english: String,
     chinese: String,
 }

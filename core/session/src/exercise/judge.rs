@@ -22,7 +22,7 @@ const COMPLETED_PERCENT_MIN: f64 = 90.0;
 /// The result of one test, with the seed that came closest to a bound or went furthest beyond it.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Judged {
+/*>>TestVerdict*/ pub struct Judged {
     /// Whether the test holds with every seed.
     pub passed: bool,
     /// The worst seed.
@@ -89,6 +89,7 @@ impl Run {
 
 /// The results of a finished run.
 struct Measurement {
+    /// The number of completed tasks, or of answered requests in a scenario with clients.
     done: f64,
     /// The metric of each test.
     values: Vec<Option<f64>>,
@@ -107,7 +108,7 @@ impl Judge {
 
     /// Returns the index of the first test whose reference policy yields no value with some seed.
     /// No script can pass that test.
-    pub fn unbounded(&self) -> Option<usize> {
+    /*>>first_test_without_bounds*/ pub fn unbounded(&self) -> Option<usize> {
         self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
     }
 
@@ -151,10 +152,10 @@ impl Judge {
 }
 
 /// The state of a partly graded script, which lets the web page grade between animation frames.
-pub struct Judging {
+/*>>GradingState*/ pub struct Judging {
     script: Script,
     /// The index of the current seed.
-    trial: usize,
+    /*>>trial_index*/ trial: usize,
     /// The run with the current seed, once it has started.
     run: Option<Run>,
     /// The worst result so far for each test.
@@ -186,7 +187,8 @@ impl Trial {
             }
         }
         let measured = |config: &RunConfig| {
-            runs.iter().find(|(run_config, _)| *run_config == config)?.1.as_ref()
+            let (_, measurement) = runs.iter().find(|(run_config, _)| *run_config == config)?;
+measurement.as_ref()
         };
         let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(
             |(test_index, (test, reference))| {

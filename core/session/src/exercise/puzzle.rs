@@ -64,7 +64,8 @@ pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let checked = bytes
         .split_last_chunk::<4>()
         .filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
-    if solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
+    let (choices, _) = checked.ok_or(Refused::Changed)?;
+if solutions.contains(&choices) {
         Ok(key)
     } else {
         Err(Refused::Unsolved(Grade {

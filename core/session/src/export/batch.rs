@@ -46,6 +46,7 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
         )?;
     }
     for BatchQueueView { name, depth, guaranteed, share, starved } in &batch.queues {
+        // Indent by at most 4 levels, so that the column has space for the name.
         let name = "  ".repeat((*depth).min(4) as usize) + name;
         let [guaranteed, share] =
             [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));

@@ -14,7 +14,7 @@ pub(super) struct BusyTime {
 }
 
 impl BusyTime {
-    pub fn until(&self, at: Time) -> Duration {
+    /*>>total_until*/ pub fn until(&self, at: Time) -> Duration {
         self.total + if self.runs > 0 { at } else { at.min(self.io_end) }.since(self.since)
     }
 

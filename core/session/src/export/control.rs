@@ -155,7 +155,7 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
 
 /// Returns whether the script or the random faults can make a clock drift more than the protocol's
 /// lease allows.
-pub fn drifts_too_far(scenario: &Scenario) -> bool {
+/*>>exceeds_lease_drift*/ pub fn drifts_too_far(scenario: &Scenario) -> bool {
     let Some(allowed_ppm) =
         scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm())
     else {
@@ -163,6 +163,7 @@ pub fn drifts_too_far(scenario: &Scenario) -> bool {
     };
     let names = scenario.names();
     let random_faults = switchyard_world::swarm::steps(scenario, &names.control, &names.workers);
+    // The extra 0.5 ppm absorbs floating-point error in a rate that is exactly at the limit.
     let exceeds_allowance = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed_ppm) + 0.5;
     scenario
         .script

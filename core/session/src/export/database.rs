@@ -14,7 +14,7 @@ pub use design::{Design, SETTINGS_MAX, Stop};
 pub use recorder::{End, Origin, Reached, Recorder};
 
 /// "SwYd", SQLite's `application_id`.
-pub const APPLICATION: i32 = 0x5377_5964;
+/*>>APPLICATION_ID*/ pub const APPLICATION: i32 = 0x5377_5964;
 /// The SQL that migrates each version of the format to the next. The version, SQLite's
 /// `user_version`, is the number of migrations applied.
 pub const MIGRATIONS: [&str; 1] = [include_str!("database/1.sql")];

@@ -25,7 +25,7 @@ pub struct Document<'a> {
 
 /// The provenance of an output. Together with the scenario, it is enough to reproduce the output.
 #[derive(Serialize)]
-pub struct MadeBy<'a> {
+/*>>ReportProvenance*/ pub struct MadeBy<'a> {
     version: &'static str,
     /// The scenario's file name, built-in key or link, as the user gave it.
     pub source: &'a str,
@@ -56,7 +56,7 @@ impl<'a> MadeBy<'a> {
     }
 
     /// Returns a one-line footer for text output, which refers to the source as `name`.
-    pub fn line(&self, name: &str) -> String {
+    /*>>footer_line*/ pub fn line(&self, name: &str) -> String {
         let overrides: String =
             self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
         let columns: String = self
@@ -95,7 +95,7 @@ impl<'a> Document<'a> {
     }
 
     /// Returns the document as indented JSON.
-    pub fn text(&self) -> String {
+    /*>>to_json*/ pub fn text(&self) -> String {
         serde_json::to_string_pretty(self).expect("a report is plain data") + "\n"
     }
 }

@@ -18,7 +18,7 @@ const NAMED_MAX: usize = 6;
 
 /// An event sink that collects placement decisions and writes each once.
 #[derive(Default)]
-pub struct Funnels {
+/*>>FunnelWriter*/ pub struct Funnels {
     /// Decisions that may have a funnel and have not been written yet.
     unwritten: Vec<Event>,
     written_count: u64,
@@ -191,9 +191,10 @@ fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io:
 }
 
 /// Describes why a node was rejected, with resource amounts in the scenario's units.
-fn reason(rejection: &Rejection) -> String {
+/*>>describe_rejection*/ fn reason(rejection: &Rejection) -> String {
     match &rejection.reason {
         Reason::Insufficient { resource, asked: requested, free, allocatable } => {
+            // The amounts are stored in thousandths.
             let [requested, free, allocatable] =
                 [requested, free, allocatable].map(|amount| *amount as f64 / 1_000.0);
             format!("{resource}: {requested} asked, {free} free of {allocatable}")

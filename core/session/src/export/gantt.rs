@@ -34,7 +34,7 @@ struct Bar {
 impl Bars {
     /// Stores the names of the tasks that arrived since the last call, because `world` discards
     /// tasks that finished long ago.
-    pub fn learn_names(&mut self, world: &World) {
+    /*>>record_task_names*/ pub fn learn_names(&mut self, world: &World) {
         for task in self.names.len()..self.classes.len() {
             self.names.push(world.task_name(TaskId(task as u32)));
         }
@@ -94,7 +94,7 @@ impl Sink for Bars {
             EventKind::TaskFinished { task, node, .. } => self.end(node, task, at, "finished"),
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
                 let open_on_node = self.open.range((node, TaskId(0))..=(node, TaskId(u32::MAX)));
-                for task in open_on_node.map(|(key, _)| key.1).collect::<Vec<_>>() {
+                for task in open_on_node.map(|(&(_, task), _)| task).collect::<Vec<_>>() {
                     self.end(node, task, at, "lost");
                 }
             }

@@ -13,7 +13,7 @@ use switchyard_trace::trace::{Candidate, DecisionReason, Event, EventKind, Reque
 use switchyard_world::world::World;
 
 /// The lifecycle of one task.
-pub struct Life {
+/*>>TaskLifecycle*/ pub struct Life {
     /// The task's ID.
     pub task: TaskId,
     /// The task's name.
@@ -66,7 +66,7 @@ pub struct Attempt {
 
 /// A collector of task lifecycles, which holds each until the caller takes it.
 #[derive(Default)]
-pub struct Lives {
+/*>>LifecycleTracker*/ pub struct Lives {
     open: BTreeMap<TaskId, Box<Life>>,
     ended: Vec<Life>,
     /// The task ID below which names have already been looked up.
@@ -75,7 +75,7 @@ pub struct Lives {
 
 impl Lives {
     /// Updates the lifecycles with `event`.
-    pub fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
+    /*>>on_event*/ pub fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
         match event.kind {
             EventKind::TaskArrived { task, class, work, priority } => {
                 let lifecycle = Life {
@@ -100,7 +100,7 @@ impl Lives {
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
                 self.open
                     .values_mut()
-                    .for_each(|lifecycle| lifecycle.stop(|run| run.0 == node, event.at));
+                    .for_each(|lifecycle| lifecycle.stop(|(running_on, _)| running_on == node, event.at));
             }
             EventKind::TaskCompleted { task, late, .. } => {
                 self.end(task, event.at, "completed", late)
@@ -205,8 +205,8 @@ impl Life {
 }
 
 impl Attempt {
-    /// Returns the key of the policy that made the assignment.
-    pub fn rule(&self) -> &'static str {
+    /// Returns the key of the policy that made the assignment, or the name of a built-in rule such as `kube`.
+    /*>>rule_key*/ pub fn rule(&self) -> &'static str {
         fn key<F: Family>(index: u8) -> &'static str {
             F::TABLE.get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
         }

@@ -68,8 +68,8 @@ impl<W: Write> Table<W> {
             let from = interval_start(index);
             let to = interval_start(index + 1).min(self.now);
             let Some(value) = value.filter(|_| from < to) else { continue };
-            let seconds = [from, to].map(|at| at.as_secs_f64().to_string());
-            let row = [seconds[0].as_str(), &seconds[1], name, &format!("{value:.6}")];
+            let [from_seconds, to_seconds] = [from, to].map(|at| at.as_secs_f64().to_string());
+            let row = [from_seconds.as_str(), &to_seconds, name, &format!("{value:.6}")];
             self.csv.write_record(row).map_err(io_error)?;
         }
         Ok(())

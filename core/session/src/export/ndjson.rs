@@ -10,9 +10,9 @@ use switchyard_base::clock::Duration;
 use switchyard_trace::trace::{Candidate, Event, Sink};
 
 /// An event sink that writes each event as a line of JSON.
-pub struct Lines<W> {
+/*>>NdjsonWriter*/ pub struct Lines<W> {
     out: W,
-    /// The first write error. Nothing is written after it.
+    /// The first write error. Nothing more is written until `check` takes it.
     error: Option<io::Error>,
 }
 
@@ -41,6 +41,7 @@ impl Line<'_> {
             .windows(4)
             .position(|window| matches!(window, [b'"', b':', b'"', b'0'..=b'9']))
         {
+            // Skip the three bytes `":"` between the key and its value.
             let Some((value, after)) = rest[colon + 3..].split_once('"') else { break };
             json += &rest[..rest.len() - after.len()];
             if let (Some((_, key)), Ok(Duration(micros))) =

@@ -180,7 +180,7 @@ fn write_percentiles(
 
 /// Returns the marker for a value: `*` for the best, or `!` for one that cannot win because its
 /// lane leaves work undone.
-pub(super) fn mark(is_best: bool, is_disqualified: bool) -> char {
+/*>>result_marker*/ pub(super) fn mark(is_best: bool, is_disqualified: bool) -> char {
     match (is_best, is_disqualified) {
         (true, _) => '*',
         (_, true) => '!',
@@ -263,9 +263,8 @@ pub(super) fn column_headings(
     Ok(labels)
 }
 
-/// Returns the metrics to report, with their indices. An optional metric is included only if some
-/// lane has it.
-fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
+/// Returns the metrics to report, with their indices in `FIGURES`. The work counts are left out, and an optional metric is included only if some lane has it.
+/*>>reported_metrics*/ fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
     FIGURES[..WORK_START].iter().enumerate().filter(|(index, metric)| {
         !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some())
     })
@@ -410,7 +409,7 @@ pub fn csv_with_percentiles(
 }
 
 /// Returns the cell for the `undone` column, which is empty for a lane without a shortfall.
-pub(super) fn share_undone(shortfall: Option<Work>) -> String {
+/*>>undone_cell*/ pub(super) fn share_undone(shortfall: Option<Work>) -> String {
     shortfall.map_or_else(String::new, |work| work.share_undone().to_string())
 }
 
@@ -441,7 +440,7 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
     if scenario.autoscale.is_some() {
         let marked = table.lanes.iter().zip(table.frontier());
         document["frontier"] =
-            marked.filter(|entry| entry.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
+            marked.filter(|(_, is_on_frontier)| *is_on_frontier).map(|(lane, _)| lane.setting.name.as_str()).collect();
     }
     document
 }

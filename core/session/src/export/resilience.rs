@@ -31,7 +31,7 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
         let actions: Vec<_> = healing
             .named()
             .iter()
-            .filter(|entry| entry.1 > 0)
+            .filter(|(_, count)| *count > 0)
             .map(|(name, count)| format!("{name} {count}"))
             .collect();
         writeln!(
@@ -77,7 +77,10 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Resu
     let failures: Vec<_> = metrics
         .failures
         .iter()
-        .map(|failure| format!("{} {}", Failure::ALL[failure.reason as usize].1, failure.requests))
+        .map(|failure| {
+let (_, reason) = Failure::ALL[failure.reason as usize];
+format!("{} {}", reason, failure.requests)
+})
         .collect();
     if !failures.is_empty() {
         writeln!(out, "failed: {}", failures.join(", "))?;

@@ -9,7 +9,7 @@ use switchyard_world::view::{ContainerView, ServiceView, View};
 /// The maximum number of services, and of containers, that are listed individually.
 const LINES_MAX: usize = 40;
 
-/// Writes a line for each service, and one for each container that is pending or blocks a drain.
+/// Writes a line for each service, and one for each container that is pending with nodes ruled out or that blocks a drain. Each list has at most `LINES_MAX` entries.
 pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result {
     if view.services.is_empty() {
         return Ok(());

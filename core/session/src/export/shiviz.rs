@@ -30,7 +30,7 @@ const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf 
 
 /// An event sink that collects events with their vector clocks.
 #[derive(Default)]
-pub struct Clocks {
+/*>>VectorClockLog*/ pub struct Clocks {
     /// The host index of each site, assigned in the order of the sites' first events.
     hosts: BTreeMap<Site, usize>,
     /// The clock of each host's latest event.
@@ -50,7 +50,7 @@ struct Entry {
 
 impl Clocks {
     /// Returns the number of events that were dropped because the size limit was reached.
-    pub fn left_out(&self) -> u64 {
+    /*>>dropped_count*/ pub fn left_out(&self) -> u64 {
         self.dropped_count
     }
 
@@ -210,9 +210,9 @@ workload: [{class: 'two words', arrivals: {poisson: {rate: 3}}, service: {fixed:
             let Some((_, kind)) = event.split_once(' ') else { continue };
             let kind: serde_json::Value = serde_json::from_str(kind).unwrap();
             if kind["event"] == "message_delivered" {
-                let sent = &log[kind["message"].as_u64().unwrap() as usize];
+                let (.., send_clock) = &log[kind["message"].as_u64().unwrap() as usize];
                 assert!(
-                    sent.2.iter().all(|(host, count)| clock.get(host) >= Some(count)),
+                    send_clock.iter().all(|(host, count)| clock.get(host) >= Some(count)),
                     "{event}"
                 );
                 deliveries += 1;

@@ -26,7 +26,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
 
 /// Returns the text summary of a run. Every line is shorter than 100 characters, except for the
 /// scenario's title and summary and the sentence on unfinished work.
-pub fn with_progress(
+/*>>text_with_progress*/ pub fn with_progress(
     scenario: &Scenario,
     view: &View,
     report: &Report,

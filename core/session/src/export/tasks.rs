@@ -58,7 +58,7 @@ struct Row {
 impl Table {
     /// Stores the names of the tasks that arrived since the last call, because `world` discards
     /// tasks that finished long ago.
-    pub fn learn_names(&mut self, world: &World) {
+    /*>>record_task_names*/ pub fn learn_names(&mut self, world: &World) {
         for (index, row) in
             self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none())
         {
@@ -103,7 +103,7 @@ impl Table {
 
     fn stop_all(&mut self, node: NodeId, at: Time) {
         while let Some(&run) =
-            self.running.range((node, TaskId(0), 0)..).next().filter(|run| run.0 == node)
+            self.running.range((node, TaskId(0), 0)..).next().filter(|(running_on, ..)| *running_on == node)
         {
             self.stop(run, at);
         }

@@ -12,7 +12,7 @@ use switchyard_trace::trace::{Event, EventKind};
 
 /// The start or stop of a task on a worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Move {
+/*>>TaskTransition*/ pub struct Move {
     /// Whether the task starts or stops.
     pub doing: WorkerAction,
     /// The worker.
@@ -38,14 +38,13 @@ pub struct Difference {
     pub at: Time,
     /// An action that occurs at that time in lane 0 but not in lane 1.
     pub here: Option<Move>,
-    /// An action that occurs at that time in lane 1 but not in lane 0. At least one of `here` and
-    /// `there` is `Some`.
+    /// An action that occurs at that time in lane 1 but not in lane 0. Both `here` and `there` are `None` only if the lanes differ solely in how often an action occurs.
     pub there: Option<Move>,
 }
 
 /// A detector that is fed the events of two lanes and finds their first difference.
 #[derive(Clone, Debug, Default)]
-pub struct Divergence {
+/*>>DivergenceDetector*/ pub struct Divergence {
     /// Each lane's actions that have not been compared yet.
     pending: [VecDeque<(Time, Move)>; 2],
     found: Option<Difference>,
@@ -53,7 +52,7 @@ pub struct Divergence {
 
 impl Divergence {
     /// Records an event of `lane`, which is 0 or 1. Each lane's events must be passed in order.
-    pub fn take(&mut self, lane: usize, event: &Event) {
+    /*>>record_event*/ pub fn take(&mut self, lane: usize, event: &Event) {
         let (action, node, task) = match event.kind {
             EventKind::TaskStarted { node, task, .. } => (WorkerAction::Starts, node, task),
             EventKind::TaskFinished { node, task, .. }
@@ -67,7 +66,7 @@ impl Divergence {
 
     /// Compares the actions before `end`. All events of both lanes before `end` must have been
     /// recorded.
-    pub fn settle(&mut self, end: Time) {
+    /*>>compare_until*/ pub fn settle(&mut self, end: Time) {
         while self.found.is_none() {
             let [left, right] = &self.pending;
             let next = left.front().into_iter().chain(right.front()).map(|(at, _)| *at).min();
@@ -88,7 +87,7 @@ impl Divergence {
     }
 
     /// Returns the first difference, if one has been found.
-    pub fn found(&self) -> Option<Difference> {
+    /*>>first_difference*/ pub fn found(&self) -> Option<Difference> {
         self.found
     }
 
@@ -99,6 +98,7 @@ impl Divergence {
         let mut moves: Vec<_> = moves.drain(..count).map(|(_, entry)| entry).collect();
         // Keep duplicates: a task can start and stop any number of times in one instant.
         switchyard_base::order::sort_by_key(&mut moves, |entry| {
+            // The key sorts by action, then by node (16 bits), then by task (32 bits).
             let stop_bit = u64::from(entry.doing == WorkerAction::Stops) << 48;
             (stop_bit | u64::from(entry.node.0) << 32 | u64::from(entry.task.0), 0)
         });

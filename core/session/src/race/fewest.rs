@@ -25,7 +25,7 @@ const STEPS_MAX: u64 = 20_000_000;
 
 /// The parameters of a search for the smallest sufficient value.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct FewestPlan {
+/*>>MinimumSearchPlan*/ pub struct FewestPlan {
     /// The path of the number, such as `nodes.0.count`.
     pub path: String,
     /// The number's current value, at which the search starts.
@@ -38,7 +38,7 @@ pub struct FewestPlan {
 
 /// One run of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct FewestTrial {
+/*>>MinimumSearchTrial*/ pub struct FewestTrial {
     value: u32,
     /// The offset that is added to the scenario's seed.
     seed: u32,
@@ -47,7 +47,7 @@ pub struct FewestTrial {
 /// The result of a [`FewestTrial`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub enum FewestOutcome {
+/*>>MinimumSearchOutcome*/ pub enum FewestOutcome {
     /// Whether the run met the expectations, and its metric if that is finite.
     Ran(bool, Option<f64>),
     /// The value makes the scenario invalid, for the given reason.
@@ -108,24 +108,23 @@ impl ValueTrials {
 
 /// The results of a search so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Findings {
+/*>>MinimumSearchResults*/ pub struct Findings {
     /// The trials of each value, in ascending order of value.
     pub trials: Vec<(u32, ValueTrials)>,
-    /// The smallest value that meets the expectations with every seed. Set once the value below it
-    /// has failed them.
+    /// The smallest value that meets the expectations with every seed. Set once the value below it has failed them, is invalid or is 0.
     pub fewest: Option<u32>,
 }
 
 impl Findings {
     /// Returns the values below the answer that met the expectations with some seeds.
-    pub fn doubtful(&self) -> impl Iterator<Item = &(u32, ValueTrials)> {
+    /*>>partly_passing_values*/ pub fn doubtful(&self) -> impl Iterator<Item = &(u32, ValueTrials)> {
         self.trials.iter().filter(|(value, trials)| Some(*value) < self.fewest && trials.met > 0)
     }
 }
 
 /// The state of a search. The caller runs the trials and records their outcomes.
 #[derive(Clone)]
-pub struct FewestSearch {
+/*>>MinimumSearch*/ pub struct FewestSearch {
     start: u32,
     seeds: u32,
     trials: BTreeMap<u32, ValueTrials>,
@@ -147,7 +146,7 @@ impl FewestSearch {
     /// Returns the trials to run, most urgent first, or none if the search is finished. All but the
     /// first are speculative: they assume that a value's later seeds behave like its earlier ones,
     /// and that an untried value passes only if it is above the start and above every failed value.
-    pub fn due(&self) -> Vec<FewestTrial> {
+    /*>>pending_trials*/ pub fn due(&self) -> Vec<FewestTrial> {
         let failed = self.trials.iter().rfind(|(_, trials)| trials.met < trials.runs());
         let threshold = failed.map_or(self.start, |(value, _)| self.start.max(*value));
         let mut speculative = self.clone();
@@ -191,7 +190,7 @@ impl FewestSearch {
     }
 
     /// Returns the number of trials that the findings are based on.
-    pub fn done(&self) -> u32 {
+    /*>>finished_trial_count*/ pub fn done(&self) -> u32 {
         self.trials.values().map(ValueTrials::runs).sum()
     }
 

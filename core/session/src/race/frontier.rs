@@ -17,7 +17,7 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
 
 /// Returns the [`frontier`] of the lanes without a shortfall. A lane that leaves work undone is
 /// cheap and fast for that reason, so it is excluded.
-pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
+/*>>frontier_without_shortfalls*/ pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
     let eligible = points
         .iter()
         .zip(shortfalls)

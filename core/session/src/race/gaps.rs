@@ -14,7 +14,7 @@ const MISSING_WHEN_HEALTHY: [&str; 4] =
 /// The numbers of seeds under which a setting has no finite value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct Gaps {
+/*>>UnusableSeeds*/ pub struct Gaps {
     /// The number of seeds with an infinite value.
     pub infinite: usize,
     /// The number of seeds without a value, where another setting has one.

@@ -1,4 +1,4 @@
-//! One heat of a race: a run of every lane (compared setting) with the same seed, in lockstep.
+//! The part of a race that uses one seed: a run of every lane (compared setting), in lockstep.
 //!
 //! The first unfinished lane leads: it takes some steps, and the others catch up to its time. Only
 //! the events between the lanes are buffered, not whole runs.
@@ -13,7 +13,7 @@ use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
 
-pub(super) struct Heat {
+/*>>SeedRun*/ pub(super) struct Heat {
     runners: Vec<Runner>,
     pairs: PairedTasks,
     /// A detector of divergence from the first lane, for each other lane.
@@ -22,7 +22,7 @@ pub(super) struct Heat {
     first_differences: Vec<Option<NamedDifference>>,
 }
 
-struct Runner {
+/*>>LaneRun*/ struct Runner {
     world: World,
     fingerprint: Fingerprint,
     is_finished: bool,
@@ -36,8 +36,8 @@ pub(super) struct NamedDifference {
     pub names: [Option<(String, String)>; 2],
 }
 
-/// The results of a heat. Each field is indexed by lane.
-pub(super) struct HeatOutcome {
+/// The results of all lanes with one seed. Each field is indexed by lane.
+/*>>SeedOutcome*/ pub(super) struct HeatOutcome {
     /// Each lane's metric values, in the order of [`FIGURES`].
     pub metrics: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
@@ -108,7 +108,7 @@ impl Heat {
         }
     }
 
-    /// Runs `lane` up to `until` for at most `steps` steps, and returns whether it got to the end.
+    /// Runs `lane` up to `until` for at most `steps` steps, and returns whether it reached `until` or the end of the run.
     fn run(&mut self, lane: usize, until: Time, steps: u64) -> bool {
         let runner = &mut self.runners[lane];
         let divergences = match lane {
@@ -143,7 +143,7 @@ impl Heat {
         }
     }
 
-    /// Returns the finished fraction of the heat, from 0 to 1.
+    /// Returns the finished fraction of this seed's runs, from 0 to 1.
     pub fn progress(&self, lanes: &[LaneConfig]) -> f64 {
         let fractions = self.runners.iter().zip(lanes).map(|(runner, lane)| {
             if runner.is_finished { 1.0 } else { progress_of(&runner.world, &lane.config.scenario) }

@@ -11,9 +11,8 @@ use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 /// Returns the offered load ρ of `scenario`.
 ///
 /// # Errors
-/// Returns an error if a source lists its tasks explicitly (a list has no rate), if a service time
-/// has no mean, or if there are no sources or no nodes.
-pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
+/// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
+/*>>offered_load*/ pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
     let problem = |path: String, message: &str| Problem { path, message: message.to_owned() };
     if scenario.workload.is_empty() {
         return Err(problem(
@@ -54,7 +53,7 @@ pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
 ///
 /// # Errors
 /// Returns an error if [`load`] does, or if the scaled arrivals are out of range.
-pub fn at_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
+/*>>scale_to_load*/ pub fn at_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
     scale_arrivals(scenario, rho / load(scenario)?)
 }
 
@@ -64,8 +63,7 @@ pub(super) fn scale_arrivals(scenario: &Scenario, factor: f64) -> Result<Scenari
     for (index, source) in scaled.workload.iter_mut().enumerate() {
         if let Some(arrivals) = &mut source.arrivals {
             *arrivals = arrivals.times(factor);
-            let path = |(param, _): &(&str, String)| format!("workload.{index}.arrivals.{param}");
-            arrivals.check().map_err(|fault| Problem { path: path(&fault), message: fault.1 })?;
+            arrivals.check().map_err(|(param, message)| Problem { path: format!("workload.{index}.arrivals.{param}"), message })?;
         }
     }
     Ok(scaled)

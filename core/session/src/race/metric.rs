@@ -8,7 +8,7 @@ use switchyard_trace::predicate::{Facts, released_name};
 use switchyard_world::view::{Metrics, Tally};
 
 /// A metric of a whole run.
-pub struct Figure {
+/*>>RaceMetric*/ pub struct Figure {
     /// The metric's stable key in files, JSON and CSV.
     pub key: &'static str,
     /// The metric's label in the table of a race, at most 17 characters.
@@ -47,7 +47,7 @@ pub enum Unit {
 /// The direction in which a metric's values are better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Better {
+/*>>BetterDirection*/ pub enum Better {
     /// Larger values are better.
     More,
     /// Smaller values are better.
@@ -67,7 +67,7 @@ const ALIASES: [(&str, &str); 4] = [
 
 impl Figure {
     /// Returns the key to display, which is the clearer alias if the metric has one.
-    pub fn plain_key(&self) -> &'static str {
+    /*>>display_key*/ pub fn plain_key(&self) -> &'static str {
         ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, alias)| alias)
     }
 
@@ -121,7 +121,7 @@ impl Figure {
     /// Returns whether each lane is best in this metric; none is if all are equally good. If two
     /// confidence intervals overlap, neither mean beats the other. A lane that is disqualified by
     /// its shortfall is never best and beats no other.
-    pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
+    /*>>mark_best_lanes*/ pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
         self.best_among(
             estimates,
             shortfalls.iter().map(|shortfall| !self.disqualifies(*shortfall)),
@@ -171,7 +171,7 @@ impl Figure {
 
 impl Better {
     /// Returns whether `a` is better than `b`.
-    pub fn than(self, a: f64, b: f64) -> bool {
+    /*>>is_better*/ pub fn than(self, a: f64, b: f64) -> bool {
         match self {
             Self::More => a > b,
             Self::Less => a < b,
@@ -181,7 +181,7 @@ impl Better {
 }
 
 /// Returns whether each of `values` is best; none is if all are equally good.
-pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
+/*>>mark_best*/ pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
     let is_beaten = |value: f64| values.iter().flatten().any(|other| better.than(*other, value));
     let all_equal = !values.iter().flatten().any(|value| is_beaten(*value));
     values.iter().map(|value| !all_equal && value.is_some_and(|value| !is_beaten(value))).collect()
@@ -189,7 +189,7 @@ pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
 
 /// Returns whether each estimate is best, treating overlapping confidence intervals as a tie.
 /// `eligible` is `all` with `None` for the lanes that may not win.
-fn clear_winners(
+/*>>mark_best_estimates*/ fn clear_winners(
     better: Better,
     all: &[Option<Estimate>],
     eligible: &[Option<Estimate>],
@@ -255,7 +255,7 @@ const fn metric_from_facts(
 }
 
 /// All metrics, in the order of the results table.
-pub const FIGURES: &[Figure] = &[
+/*>>RACE_METRICS*/ pub const FIGURES: &[Figure] = &[
     metric("completed", "completed", Unit::Count, Better::More, |_, tally| {
         Some(tally.completed as f64)
     }),
@@ -434,7 +434,7 @@ pub const FIGURES: &[Figure] = &[
 
 /// The index of the first [`Work`] count in [`FIGURES`]. These counts come last, and reports show
 /// them as a shortfall instead of as metrics.
-pub(crate) const WORK_START: usize = FIGURES.len() - 4;
+/*>>FIRST_WORK_METRIC*/ pub(crate) const WORK_START: usize = FIGURES.len() - 4;
 
 #[cfg(test)]
 mod tests {

@@ -119,7 +119,10 @@ impl PairedTasks {
             });
         }
         match index.and_then(|index| self.open.get_mut(index)) {
-            Some(pair) if pair.task == identity => pair.lanes[lane].0 = true,
+            Some(pair) if pair.task == identity => {
+let (has_arrived, _) = &mut pair.lanes[lane];
+*has_arrived = true;
+}
             _ => self.mismatch = self.mismatch.or(Some((lane, task))),
         }
     }
@@ -127,7 +130,8 @@ impl PairedTasks {
     fn end(&mut self, lane: usize, task: TaskId, end: TaskOutcome) {
         let index = task.0.checked_sub(self.first).map(|index| index as usize);
         if let Some(pair) = index.and_then(|index| self.open.get_mut(index)) {
-            pair.lanes[lane].1 = end;
+            let (_, outcome) = &mut pair.lanes[lane];
+*outcome = end;
         }
         while self
             .open
@@ -143,7 +147,7 @@ impl PairedTasks {
 
 impl PairedTask {
     fn add_to(&self, sums: &mut [PairedTotals]) {
-        let TaskOutcome::Done(first) = self.lanes[0].1 else { return };
+        let (_, TaskOutcome::Done(first)) = self.lanes[0] else { return };
         for (sum, (_, end)) in sums.iter_mut().zip(&self.lanes) {
             let TaskOutcome::Done(turnaround) = *end else { continue };
             sum.difference += i128::from(turnaround.0) - i128::from(first.0);

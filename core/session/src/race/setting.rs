@@ -14,9 +14,9 @@ use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Step};
 
 /// The allowed number of lanes in a race.
-pub const LANES: RangeInclusive<usize> = 2..=6;
+/*>>LANE_COUNT_RANGE*/ pub const LANES: RangeInclusive<usize> = 2..=6;
 /// The allowed number of seeds in a race.
-pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
+/*>>SEED_COUNT_RANGE*/ pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
 /// The maximum number of values that a range expands to, which is more than any race or sweep
 /// accepts.
 const RANGE_VALUES_MAX: usize = 10_000;
@@ -72,7 +72,7 @@ pub struct LaneConfig {
 
 /// An error that prevents a race from running.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refused {
+/*>>RaceError*/ pub struct Refused {
     /// The name of the affected lane, or empty if the error concerns the whole race.
     pub lane: String,
     /// The problem and its path in the scenario.
@@ -109,8 +109,7 @@ impl std::error::Error for Refused {}
 /// lane keeps its stated policies.
 ///
 /// # Errors
-/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario,
-/// or if it would change the tasks or the end time.
+/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario, if it would change the tasks, the seed or the end time, or if it sets a key added after 0.1.0.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused> {
     let lane = |LaneConfig { setting, config }| {
         if config.additions.is_empty() {
@@ -125,7 +124,7 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
 /// Returns the lanes like [`lanes`], including the scenario keys added after 0.1.0.
 ///
 /// # Errors
-/// Returns an error if the settings are invalid, as for [`lanes`].
+/// Returns an error if the settings are invalid, as for [`lanes`], except that all keys are accepted.
 pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, Refused> {
     if !LANES.contains(&settings.len()) {
         let min = LANES.start();
@@ -258,7 +257,7 @@ impl Setting {
 }
 
 /// Removes the scripted inputs that would replace a policy under comparison.
-fn keep_policies(lanes: &mut [LaneConfig]) {
+/*>>remove_policy_changes*/ fn keep_policies(lanes: &mut [LaneConfig]) {
     for Replaceable { path, is_equal, is_replaced } in REPLACEABLE {
         let first = &lanes[0].config.scenario.policies;
         let differs = lanes.iter().any(|lane| !is_equal(first, &lane.config.scenario.policies));
@@ -292,7 +291,7 @@ pub struct Axis {
 ///
 /// # Errors
 /// Returns an error if the path or a value is missing. The message describes the expected form.
-pub fn axis(text: &str) -> Result<Axis, String> {
+/*>>parse_axis*/ pub fn axis(text: &str) -> Result<Axis, String> {
     let syntax_error = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
     let (path, values) = text.split_once('=').ok_or_else(syntax_error)?;
     let values: Vec<_> = split_commas(values)
@@ -320,7 +319,7 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
 ///
 /// # Errors
 /// Returns an error if there are more combinations than a race can have lanes.
-pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
+/*>>combine_axes*/ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
     let mut combinations = vec![Vec::new()];
     for axis in axes {
         let extend = |overrides: &Vec<(String, String)>| {
@@ -345,7 +344,7 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
 ///
 /// # Errors
 /// Returns an error if a path or value is missing. The message describes the expected form.
-pub fn setting(text: &str) -> Result<Setting, String> {
+/*>>parse_setting*/ pub fn setting(text: &str) -> Result<Setting, String> {
     if text.trim() == AS_IS {
         return Ok(named_setting(Vec::new()));
     }
@@ -360,7 +359,7 @@ pub fn setting(text: &str) -> Result<Setting, String> {
 
 /// Returns a setting for each lane's policies, as stored in a link. Each is named after the
 /// policies that differ between lanes.
-pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
+/*>>settings_from_policies*/ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
     let serialized: Vec<Value> =
         lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
     let differs = |key: &&&str| {
@@ -400,6 +399,7 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
     };
     let setting = |(index, policies): (usize, &Value)| {
         let name = &names[index];
+        // Lanes with equal names are told apart by a letter from A to Z.
         let prefix = char::from(b'A' + index.min(25) as u8);
         Setting {
             name: if is_unique(&names, name) { name.clone() } else { format!("{prefix} {name}") },
@@ -411,7 +411,7 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
 
 /// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)`
 /// pairs in `extra_overrides`.
-pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) -> Vec<Setting> {
+/*>>settings_from_link*/ pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) -> Vec<Setting> {
     let mut settings = of_policies(lanes);
     let have_equal_policies = lanes.iter().all(|lane| *lane == lanes[0]);
     for (setting, extra_overrides) in settings.iter_mut().zip(extra_overrides) {
@@ -428,7 +428,7 @@ pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) ->
 
 /// Returns a setting for each protocol in the scenario's `compare` section, named after the
 /// protocol and any deliberate mistake.
-pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
+/*>>settings_from_protocols*/ pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
         name: control.mistake().map_or_else(
             || control.key().to_owned(),

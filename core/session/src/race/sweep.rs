@@ -18,7 +18,7 @@ use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_world::world::World;
 
 /// The default number of loads in a sweep.
-pub const POINTS: usize = 18;
+/*>>DEFAULT_LOAD_COUNT*/ pub const POINTS: usize = 18;
 /// The maximum number of loads in a sweep.
 const POINTS_MAX: usize = 200;
 /// The accepted range of loads. Above 1, queues grow for as long as the run lasts.
@@ -27,18 +27,18 @@ const LOADS: RangeInclusive<f64> = 0.001..=10.0;
 /// The statistic of turnaround time, in seconds, by which a sweep compares lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Measure {
+/*>>TurnaroundStatistic*/ pub enum Measure {
     /// The mean turnaround time.
     Mean,
     /// The 99th percentile of turnaround time.
     P99,
 }
 
-/// Every measure.
-pub const MEASURES: [Measure; 2] = [Measure::Mean, Measure::P99];
+/// All statistics by which a sweep compares lanes.
+/*>>TURNAROUND_STATISTICS*/ pub const MEASURES: [Measure; 2] = [Measure::Mean, Measure::P99];
 
 impl Measure {
-    /// Returns the measure's name in files.
+    /// Returns the statistic's name in files.
     pub fn key(self) -> &'static str {
         match self {
             Self::Mean => "mean",
@@ -60,7 +60,7 @@ pub struct Curves {
 
 /// The results of all lanes at one load.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Point {
+/*>>LoadPoint*/ pub struct Point {
     /// The load ρ.
     pub rho: f64,
     /// The results of each lane.
@@ -69,7 +69,7 @@ pub struct Point {
 
 /// The results of one lane at one load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Cell {
+/*>>LaneAtLoad*/ pub struct Cell {
     /// The number of completed tasks, averaged over the seeds.
     pub completed: f64,
     /// The values in seconds, indexed by `Measure` and then by seed. A seed in which no task was
@@ -83,7 +83,7 @@ pub struct Cell {
 /// A load at which the best lane changes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Crossing {
-    /// The load ρ, interpolated between two loads of the sweep.
+    /// The load ρ, interpolated between two loads of the sweep. It is the higher of the two if the winner changes because a lane leaves too much work undone.
     pub rho: f64,
     /// The two adjacent loads of the sweep that enclose `rho`.
     pub between: [f64; 2],
@@ -91,7 +91,7 @@ pub struct Crossing {
     pub from: usize,
     /// The index of the lane that is best above `rho`.
     pub to: usize,
-    /// Whether the two lanes' difference, paired by seed, is significant at both loads.
+    /// Whether the two lanes' difference, paired by seed, is significant at both loads. Always `true` if the winner changes because a lane leaves too much work undone.
     pub clear: bool,
 }
 
@@ -117,7 +117,7 @@ type Outcome = (u64, [Option<f64>; 2], Work);
 /// # Errors
 /// Returns an error if `text` is malformed or the loads are invalid. The message describes what was
 /// expected.
-pub fn loads(text: &str) -> Result<Vec<f64>, String> {
+/*>>parse_loads*/ pub fn loads(text: &str) -> Result<Vec<f64>, String> {
     let syntax_error = || {
         format!(
             "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9",
@@ -227,7 +227,7 @@ impl Sweep {
     /// # Errors
     /// Returns an error if a lane cannot be run at some load.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn finish(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
+    /*>>run_to_end*/ pub fn finish(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
         let lanes = &self.lanes;
         let base_load = self.base_load;
         let rhos = &self.rhos;
@@ -393,9 +393,8 @@ impl Curves {
         winners
     }
 
-    /// Returns the winner at each load where it is significantly better than every other lane. A
-    /// single seed cannot show significance, so then all winners count.
-    pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
+    /// Returns the winner at each load where it is significantly better than every other lane that may win. A single seed cannot show significance, so then all winners count.
+    /*>>significant_winners*/ pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let is_significant = |point: &Point, winner: usize| {
             let others =
                 point.eligible_lanes().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
@@ -419,7 +418,7 @@ impl Curves {
     }
 
     /// Returns whether the winner at every load leads significantly.
-    pub fn are_clear(&self, measure: Measure) -> bool {
+    /*>>are_winners_significant*/ pub fn are_clear(&self, measure: Measure) -> bool {
         self.clear_winners(measure) == self.winners(measure)
     }
 

@@ -31,8 +31,7 @@ pub struct Row {
     /// The fingerprint (hash of all events) of the run with the first seed, as `switchyard run`
     /// prints it.
     pub fingerprint: u64,
-    /// The paired comparison with the first lane. `None` for the first lane itself, or if no task
-    /// was completed in both.
+    /// The paired comparison with the first lane. `None` for the first lane itself, if no task was completed in both, or if the race has clients or batch jobs, whose tasks are not paired.
     pub paired: Option<Paired>,
     /// The point at which the run with the first seed diverges from the first lane's, if it does.
     pub parted: Option<FirstDifference>,
@@ -41,7 +40,7 @@ pub struct Row {
 /// A paired comparison: the turnaround time of each task in a lane minus that of the same task in
 /// the first lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Paired {
+/*>>PairedComparison*/ pub struct Paired {
     /// The mean difference in seconds, over the tasks that both lanes completed. The confidence
     /// interval is over the seeds.
     pub difference: Estimate,
@@ -118,7 +117,7 @@ impl Table {
 }
 
 /// Returns a lane's values of the metric at `index`, from the seeds in which it has one.
-pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec<f64> {
+/*>>metric_values*/ pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec<f64> {
     outcomes.iter().filter_map(|outcome| outcome.metrics[lane][index]).collect()
 }
 

@@ -31,7 +31,7 @@ const STALL_SEGMENTS: usize = 10;
 /// several seeds are means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Work {
+/*>>WorkCounts*/ pub struct Work {
     /// The work that arrived. A job counts with all its stages, and without speculative copies.
     pub offered: f64,
     /// The work that was not completed: rejected, failed, stuck or in flight.
@@ -65,7 +65,7 @@ impl Work {
     }
 
     /// Returns `[offered, undone, in_flight, stuck, utilisation]`.
-    pub fn numbers(self) -> [f64; 5] {
+    /*>>to_array*/ pub fn numbers(self) -> [f64; 5] {
         [self.offered, self.undone, self.in_flight, self.stuck, self.utilisation]
     }
 
@@ -179,7 +179,7 @@ fn task_counts(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
 
 /// Returns the number of a job's tasks that have not arrived because an earlier stage is
 /// unfinished.
-fn later_stages(job: &BatchJobView) -> u64 {
+/*>>later_stage_task_count*/ fn later_stages(job: &BatchJobView) -> u64 {
     let later = job.stages.iter().skip_while(|stage| stage.done >= stage.tasks).skip(1);
     later.map(|stage| u64::from(stage.tasks)).sum()
 }

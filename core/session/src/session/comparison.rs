@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// Moves the compared branch to the current time, and continues the search for the divergence.
-    pub(super) fn sync_playhead(&mut self) {
+    /*>>sync_compared_branch*/ pub(super) fn sync_playhead(&mut self) {
         let now = self.now();
         let Some(comparison) = &mut self.comparison else { return };
         let Some(index) = self.branches.iter().position(|branch| branch.id == comparison.branch)

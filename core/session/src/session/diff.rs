@@ -9,10 +9,10 @@ use switchyard_world::view::{ControlView, View, WorkerView};
 
 /// The differences between two views.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Contrast {
-    /// Workers that differ in health or tasks, or exist in only one view.
+/*>>ViewDiff*/ pub struct Contrast {
+    /// Workers that differ in health, in being suspected or cordoned, or in their tasks, or that exist in only one view.
     pub workers: Vec<NodeId>,
-    /// Control nodes that differ in health, role, term or log, or exist in only one view.
+    /// Control nodes that differ in health, role, term, log or commit index, or exist in only one view.
     pub control: Vec<ReplicaId>,
     /// Tasks that differ in location or in whether they are running. Only tasks listed in the views
     /// are compared.
@@ -23,7 +23,7 @@ pub struct Contrast {
 
 /// A metric with its values in two views.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-pub struct Differs {
+/*>>MetricDiff*/ pub struct Differs {
     /// The metric's name, as written in scenarios.
     pub figure: &'static str,
     /// The value in the first view.
@@ -61,7 +61,7 @@ const METRICS: [(&str, MetricGetter); 15] = [
 ];
 
 /// Returns the differences between `left` and `right`.
-pub fn contrast(left: &View, right: &View) -> Contrast {
+/*>>diff_views*/ pub fn contrast(left: &View, right: &View) -> Contrast {
     let workers = left.workers.len().max(right.workers.len());
     let worker_differs = |index: &usize| match (left.workers.get(*index), right.workers.get(*index))
     {

@@ -109,12 +109,12 @@ impl Session {
     }
 
     /// Returns the action that [`Session::undo`] would undo.
-    pub fn undoable(&self) -> Option<&UserAction> {
+    /*>>next_undo_action*/ pub fn undoable(&self) -> Option<&UserAction> {
         self.history.undo.back().map(|(action, _)| action)
     }
 
     /// Returns the action that [`Session::redo`] would redo.
-    pub fn redoable(&self) -> Option<&UserAction> {
+    /*>>next_redo_action*/ pub fn redoable(&self) -> Option<&UserAction> {
         self.history.redo.last().map(|(action, _)| action)
     }
 
@@ -164,7 +164,7 @@ impl Session {
                     && branch.id == branch_spec.id
                     && branch.inputs == branch_spec.inputs
             };
-            available.iter().rposition(is_unchanged).map(|index| available.remove(index).1)
+            available.iter().rposition(is_unchanged).map(|index| available.remove(index)).map(|(_, branch)| branch)
         };
         let found: Vec<_> = spec.branches.iter().map(&mut take).collect();
         for (branch_spec, found) in spec.branches.iter().zip(found) {
@@ -196,9 +196,8 @@ impl Session {
         let revision = self.next.next_revision();
         match nearest {
             Some(nearest) => {
-                nearest
-                    .with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER)
-                    .0
+                let (branch, _) = nearest.with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER);
+branch
             }
             None => {
                 let start = Snapshot::start(&self.config).expect("it ran before");

@@ -12,7 +12,7 @@ use switchyard_scenario::{Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::Fingerprint;
 
 /// The maximum number of intermediate hashes kept per branch.
-pub const MARKS_MAX: usize = 8;
+/*>>INTERMEDIATE_HASHES_MAX*/ pub const MARKS_MAX: usize = 8;
 /// The initial number of events between hashes. The spacing doubles when there are too many.
 const FIRST_SPACING: u64 = 128;
 
@@ -22,7 +22,7 @@ const OPENING_STEPS_MAX: u64 = 5_000_000;
 
 /// The branches of a session, as plain data.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Tree {
+/*>>BranchTree*/ pub struct Tree {
     /// All branches, of which the first is the root. Invariant: not empty.
     pub branches: Vec<SharedBranch>,
     /// The index of the current branch.
@@ -63,7 +63,7 @@ impl Tree {
 
 /// An intermediate hash, which covers all events up to a given one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mark {
+/*>>IntermediateHash*/ pub struct Mark {
     /// The sequence number of the last hashed event.
     pub seq: Seq,
     /// The low 32 bits of the fingerprint.
@@ -72,7 +72,7 @@ pub struct Mark {
 
 /// The point at which a replay diverged from the shared run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Departure {
+/*>>ReplayDivergence*/ pub struct Departure {
     /// The number of events that are certainly equal: those covered by matching hashes before the
     /// first mismatch.
     pub equal: u64,
@@ -94,10 +94,9 @@ impl fmt::Display for Departure {
     }
 }
 
-/// The intermediate hashes of a branch. They are few and evenly spaced, and their positions depend
-/// only on the number of events.
+/// The intermediate hashes of a branch. They are few and evenly spaced. The spacing grows with the number of events, and does not shrink when the hashes are truncated.
 #[derive(Clone, Debug)]
-pub(super) struct Marks {
+/*>>IntermediateHashes*/ pub(super) struct Marks {
     marks: Vec<Mark>,
     spacing: u64,
 }
@@ -155,7 +154,7 @@ impl Session {
     /// Creates a session at the start of `scenario`, with the user's `inputs` scheduled.
     ///
     /// # Errors
-    /// Returns an error if the scenario is invalid. The error is the first problem found.
+    /// Returns an error if the scenario is invalid or an input is at time 0. The error is the first problem found.
     pub fn with_inputs(scenario: Scenario, inputs: Vec<Step>) -> Result<Self, Problem> {
         Self::with_tree(scenario, Tree::single_branch(inputs), Time::ZERO)
     }
@@ -164,7 +163,7 @@ impl Session {
     /// branch.
     ///
     /// # Errors
-    /// Returns an error if the scenario is invalid, or if reaching `at` takes too many steps.
+    /// Returns an error if the scenario is invalid, if an input is at time 0, or if reaching `at` takes too many steps.
     pub fn with_tree(scenario: Scenario, tree: Tree, at: Time) -> Result<Self, Problem> {
         Self::from_config_and_tree(scenario.into(), tree, at)
     }
@@ -218,7 +217,7 @@ impl Session {
     }
 
     /// Returns the current branch's intermediate hashes up to the current time.
-    pub fn marks(&self) -> Vec<Mark> {
+    /*>>intermediate_hashes*/ pub fn marks(&self) -> Vec<Mark> {
         let next = self.snapshot.world.next_seq();
         self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
     }

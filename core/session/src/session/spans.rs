@@ -182,7 +182,7 @@ impl Spans {
         &mut self.open[node.index()]
     }
 
-    /// Evicts the oldest quarter of the bars, except those that have not ended.
+    /// Evicts the oldest quarter of the bars, except those of tasks that are still running.
     fn evict_oldest(&mut self) {
         let cut = SPANS_MAX / 4;
         let mut count = 0;

@@ -15,7 +15,7 @@ use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 pub const BRANCHES_MAX: usize = 16;
 
 /// The maximum length of a branch's name, in characters.
-pub const NAME_MAX: usize = 60;
+/*>>BRANCH_NAME_MAX*/ pub const NAME_MAX: usize = 60;
 
 /// The maximum length of a rejection message, in characters. A message may quote a name of any
 /// length.
@@ -47,7 +47,7 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the input is not possible now. The session is then unchanged.
-    pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
+    /*>>apply_input*/ pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
         let now = self.now();
         let mut ahead = self.snapshot.clone();
         self.branches[self.current].advance(&mut ahead, now, u64::MAX);
@@ -98,7 +98,7 @@ impl Session {
 
     /// Switches to `branch`, at the current time or at the furthest time simulated there, whichever
     /// is earlier.
-    pub fn switch(&mut self, branch: BranchId) {
+    /*>>switch_branch*/ pub fn switch(&mut self, branch: BranchId) {
         let Some(index) = self.index_of(branch) else { return };
         if index == self.current {
             return;
@@ -116,7 +116,7 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the branch does not exist, or if the name is longer than [`NAME_MAX`].
-    pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
+    /*>>rename_branch*/ pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let name = name.trim();
         if name.chars().count() > NAME_MAX {
@@ -135,7 +135,7 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the branch does not exist or is the root.
-    pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
+    /*>>delete_branch*/ pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let Some((parent, _)) = self.branches[index].parent else {
             return Err(Rejected("all other branches hang on the first one".to_owned()));
@@ -155,7 +155,7 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid. The session is then unchanged.
-    pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
+    /*>>replace_scenario*/ pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
         self.replace_config(scenario.into())
     }
 

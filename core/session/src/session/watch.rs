@@ -22,7 +22,7 @@ struct WatchedCondition {
 
 /// The breakpoint that stopped the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Hit {
+/*>>BreakpointHit*/ pub struct Hit {
     /// The index of the predicate that became true.
     pub sentence: usize,
     /// The event that made the predicate true.
@@ -31,7 +31,7 @@ pub struct Hit {
 
 /// The reason why [`Session::advance_until`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Advanced {
+/*>>AdvanceOutcome*/ pub enum Advanced {
     /// A predicate became true.
     Stopped(Hit),
     /// The target time was reached.
@@ -63,8 +63,7 @@ impl Watch {
 }
 
 impl Session {
-    /// Advances to `to` like [`Session::advance`], but stops right after a step in which a
-    /// predicate of `watch` changes from false to true. Takes at most `steps` steps.
+    /// Advances to `to` like [`Session::advance`], but stops right after a step in which a predicate of `watch` changes from false to true. A predicate on events stops the run at every occurrence. Takes at most `steps` steps.
     pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> Advanced {
         let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
         for condition in &mut watch.conditions {
@@ -89,7 +88,7 @@ impl Session {
     }
 
     /// Returns the first predicate that became true in the step that began with event `first`.
-    fn hit(&self, first: Seq, watch: &mut Watch) -> Option<Hit> {
+    /*>>find_hit*/ fn hit(&self, first: Seq, watch: &mut Watch) -> Option<Hit> {
         let next = self.snapshot.world.next_seq();
         if first == next {
             return None;
@@ -134,7 +133,7 @@ impl Session {
     }
 
     /// Moves to just after `event`, which must already have been simulated.
-    pub fn visit(&mut self, event: Seq) {
+    /*>>seek_to_event*/ pub fn visit(&mut self, event: Seq) {
         let branch = &mut self.branches[self.current];
         if self.snapshot.world.next_seq() > event {
             self.snapshot =
@@ -151,7 +150,7 @@ impl Session {
     }
 
     /// Returns the next already simulated event of category `kind` after the current position.
-    pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
+    /*>>next_simulated_event*/ pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
         let next = self.snapshot.world.next_seq();
         self.trace()
             .since(next)
@@ -160,7 +159,7 @@ impl Session {
     }
 
     /// Returns the latest event of category `kind` that is strictly before the current time.
-    pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
+    /*>>previous_event*/ pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
         // Skip events at the current time, which include the most recently visited event and the
         // rest of its step.
         let next = self.snapshot.world.next_seq();
@@ -168,8 +167,8 @@ impl Session {
         past.find(|event| kind.matches(event) && event.at < self.now()).map(|event| event.seq)
     }
 
-    /// Returns the number of old events that the trace has discarded.
-    pub fn forgotten(&self) -> Seq {
+    /// Returns the sequence number of the oldest retained event, which is the number of events that the trace has discarded.
+    /*>>first_retained_seq*/ pub fn forgotten(&self) -> Seq {
         self.trace().first()
     }
 }

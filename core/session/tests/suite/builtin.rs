@@ -69,8 +69,8 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     for name in names {
         assert!(metric_value(&view, &name).is_some(), "{name}");
         let claim = format!("expect:\n  {name}: {{min: 0}}\n");
-        let text =
-            SCENARIOS[0].1.split("expect:").next().expect("a text has a beginning").to_owned()
+        let (_, playground_yaml) = SCENARIOS[0];
+let text = playground_yaml.split("expect:").next().expect("a text has a beginning").to_owned()
                 + &claim;
         assert!(Scenario::parse(&text).is_ok(), "{name}");
     }

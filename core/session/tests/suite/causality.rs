@@ -10,14 +10,14 @@ use switchyard_session::causality::{Chain, EdgeKind, Origin, chain, cone};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind, MessageKind, Site};
 
-fn run(key: &str, until: u64) -> Session {
+fn run(key: &str, until_secs: u64) -> Session {
     let mut session = Session::new(builtin::scenario(key).unwrap()).unwrap();
-    session.seek(Time(until * 1_000_000));
+    session.seek(Time(until_secs * 1_000_000));
     session
 }
 
-fn find(session: &Session, after: u64, predicate: impl Fn(&Event) -> bool) -> Seq {
-    let mut events = session.trace().iter().filter(|event| event.at >= Time(after * 1_000_000));
+/*>>find_event*/ fn find(session: &Session, from_secs: u64, predicate: impl Fn(&Event) -> bool) -> Seq {
+    let mut events = session.trace().iter().filter(|event| event.at >= Time(from_secs * 1_000_000));
     events.find(|event| predicate(event)).unwrap().seq
 }
 

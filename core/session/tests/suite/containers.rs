@@ -23,7 +23,7 @@ fn run(text: &str) -> (World, Trace) {
 }
 
 /// Returns the time in seconds at which each service first started.
-fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
+/*>>first_start_times*/ fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
     let mut starts = BTreeMap::new();
     for event in trace.iter() {
         if let EventKind::ContainerStarted { container, .. } = event.kind {
@@ -35,7 +35,7 @@ fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
     starts
 }
 
-fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+/*>>event_times*/ fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
     trace
         .iter()
         .filter(|event| predicate(&event.kind))
@@ -214,7 +214,7 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
 
 /// Runs a scenario and returns the first service's maximum number of containers and minimum number
 /// of ready ones from `from` seconds on, and the final view.
-fn extremes(text: &str, from: f64) -> (u16, u16, View) {
+/*>>max_containers_and_min_ready*/ fn extremes(text: &str, from: f64) -> (u16, u16, View) {
     let mut world = World::new(&scenario(text)).unwrap();
     let mut max_containers = 0;
     let mut min_ready = u16::MAX;
@@ -577,8 +577,7 @@ fn an_update_goes_on_when_its_leader_crashes() {
     }
 }
 
-/// Injects faults of every kind for 20 s. Once they are repaired, the cluster soon reaches the
-/// desired state.
+/// Injects seven kinds of random faults for 20 s. Once they are repaired, the cluster soon reaches the desired state.
 #[test]
 fn containers_converge_to_the_desired_state_after_random_faults() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();

@@ -12,7 +12,7 @@ use switchyard_session::session::Session;
 use switchyard_trace::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
 use switchyard_world::world::World;
 
-const LOAD: &str = "
+/*>>SCENARIO_TEMPLATE*/ const LOAD: &str = "
 version: 1
 control: {raft: {nodes: NODES, snapshot_entries: 30}}
 nodes: [{count: 4}]
@@ -22,12 +22,12 @@ until: 60s
 workload: [{arrivals: {deterministic: {every: 100ms}}, service: {fixed: 300ms}, limit: 50}]
 ";
 
-fn load(nodes: u8, script: &str) -> String {
+/*>>scenario_yaml*/ fn load(nodes: u8, script: &str) -> String {
     format!("{}{script}", LOAD.replace("NODES", &nodes.to_string()))
 }
 
 /// Asserts that no task was completed twice, and returns the number of completed tasks.
-fn done_once(trace: &Trace) -> usize {
+/*>>count_unique_completions*/ fn done_once(trace: &Trace) -> usize {
     let mut done: BTreeMap<TaskId, u32> = BTreeMap::new();
     for event in trace.iter() {
         if let EventKind::TaskCompleted { task, .. } = event.kind {
@@ -73,8 +73,8 @@ fn recording_changes_nothing() {
     assert_eq!(untraced.steps(), traced.steps());
 }
 
-/// Returns a script that injects faults of every kind for ten seconds and then repairs them all.
-fn faults(seed: u64, nodes: u8) -> Vec<Step> {
+/// Returns a script that injects random node, network, clock and disk faults and membership changes for ten seconds, and then repairs them all.
+/*>>random_fault_script*/ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "faults");
     let control = |rng: &mut Rng| format!("n{}", rng.below(nodes.into()) + 1);
     let worker = |rng: &mut Rng| format!("w{}", rng.below(4) + 1);
@@ -314,7 +314,8 @@ fn mean_wait_is_independent_of_which_follower_is_down() {
     let wait = |down| {
         let text = with_crashed_follower(down, 0, [5, 15], 20)
             .replace(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
-        run(&text).0.metrics().all.wait.mean
+        let (world, _) = run(&text);
+world.metrics().all.wait.mean
     };
     let waits = ["n2", "n3"].map(wait);
     assert!((waits[0] / waits[1] - 1.0).abs() < 0.1, "{waits:?}");
@@ -337,7 +338,9 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
                         }
                         EventKind::TaskCompleted { task, attempt, .. } => {
                             let delay = event.at.since(done[&(task, attempt)]);
-                            let max_delay = Duration::from_millis(500 + 3 * 2 * latency[1]);
+                            // The timeout, plus three round trips.
+let [_, max_latency] = latency;
+let max_delay = Duration::from_millis(500 + 3 * 2 * max_latency);
                             assert!(
                                 delay <= max_delay,
                                 "seed {seed}, {latency:?}, {down} down: {task} is {delay} late"

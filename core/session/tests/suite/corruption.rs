@@ -49,7 +49,7 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
         self.view.broken.map(|violation| violation.invariant)
     }
 
-    fn first(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
+    /*>>first_disk_event*/ fn first(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
         self.trace.iter().find(
             |event| matches!(event.kind, EventKind::Disk(disk_event) if predicate(disk_event)),
         )
@@ -115,7 +115,7 @@ fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
 
 /// Crashes and restarts all three nodes, corrupting the entry that is `offsets[i]` before the end
 /// of node i's log.
-fn all_damaged(offsets: [u32; 3]) -> Run {
+/*>>run_with_all_logs_corrupted*/ fn all_damaged(offsets: [u32; 3]) -> Run {
     let steps = (1..).zip(offsets).flat_map(|(node, offset)| {
         [
             format!("2.18s, crash: n{node}"),
@@ -295,7 +295,8 @@ fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
         (world.view(), trace.iter().cloned().collect::<Vec<_>>())
     });
     assert!(copy == original);
-    assert!(original.0 == Run::built_in("corrupt-disk", &[]).view);
+    let (original_view, _) = original;
+assert!(original_view == Run::built_in("corrupt-disk", &[]).view);
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn run(header: &str, tasks: &str) -> (World, Trace) {
 }
 
 /// Returns the first start time and the completion time of each task in seconds, keyed by its name.
-fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
+/*>>start_and_end_times*/ fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
     let mut times = BTreeMap::new();
     for event in trace.iter() {
         match event.kind {
@@ -37,7 +37,8 @@ fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
                 times.entry(world.task_name(task)).or_insert((event.at.as_secs_f64(), f64::NAN));
             }
             EventKind::TaskCompleted { task, .. } => {
-                times.get_mut(&world.task_name(task)).unwrap().1 = event.at.as_secs_f64();
+                let (_, end) = times.get_mut(&world.task_name(task)).unwrap();
+*end = event.at.as_secs_f64();
             }
             _ => {}
         }
@@ -104,9 +105,11 @@ fn another_node_fetches_the_output_first() {
     let times = times(&world, &trace);
     // One of `left` and `right` runs on the same node as `fetch`. The other waits 0.5 s to transfer
     // 6 units at 12 per second.
-    let mut ends = [times["left"].1 - 3.0, times["right"].1 - 2.0];
-    ends.sort_by(f64::total_cmp);
-    assert_eq!(ends, [1.0, 1.5]);
+    let (_, left_end) = times["left"];
+let (_, right_end) = times["right"];
+let mut work_starts = [left_end - 3.0, right_end - 2.0];
+    work_starts.sort_by(f64::total_cmp);
+    assert_eq!(work_starts, [1.0, 1.5]);
 }
 
 #[test]
@@ -168,8 +171,9 @@ fn the_order_holds_however_leaders_and_workers_fail() {
         for vertex in world.graph() {
             for dependency in vertex.after {
                 let dependency = format!("t{dependency}");
-                assert!(
-                    times[&dependency].1 <= times[&vertex.name].0,
+                let (_, dependency_end) = times[&dependency];
+let (start, _) = times[&vertex.name];
+assert!(dependency_end <= start,
                     "seed {seed}: {} and {dependency}",
                     vertex.name
                 );

@@ -13,7 +13,7 @@ fn inputs(text: &str) -> Vec<Step> {
     from_text(text).expect("a solution is a list of inputs")
 }
 
-fn solved(key: &str) -> (Exercise, Vec<Step>) {
+/*>>exercise_and_solution*/ fn solved(key: &str) -> (Exercise, Vec<Step>) {
     let file = format!("{}/../../tests/solutions/{key}.yaml", env!("CARGO_MANIFEST_DIR"));
     (
         exercise(key).expect("it is in the table"),
@@ -113,9 +113,9 @@ fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
 #[test]
 fn the_run_answers_a_prediction() {
     let text = "task: Who is first?\nscenario: convoy-fcfs\nset: [until=40s]\nat: 25s\nchoices: [task P3 finished, task P2 finished]\n";
-    let answer = Assignment::parse(text).unwrap().answer().unwrap();
-    assert_eq!(answer.0, 1);
-    assert_eq!(answer.1.to_string().as_str(), "27s");
+    let (choice, time) = Assignment::parse(text).unwrap().answer().unwrap();
+    assert_eq!(choice, 1);
+    assert_eq!(time.to_string().as_str(), "27s");
     assert!(Assignment::is_file(text));
     assert!(!Assignment::is_file("version: 1\nnodes: []"));
 }

@@ -64,12 +64,14 @@ impl Table {
 
     /// Returns the table's name in the schema.
     pub fn name(self) -> &'static str {
-        LAYOUT[self as usize].1
+        let (_, name, _) = LAYOUT[self as usize];
+name
     }
 
     /// Returns the number of columns after `run`.
-    pub fn width(self) -> usize {
-        LAYOUT[self as usize].2
+    /*>>column_count*/ pub fn width(self) -> usize {
+        let (.., column_count) = LAYOUT[self as usize];
+column_count
     }
 }
 
@@ -108,7 +110,7 @@ impl Batch {
     }
 
     /// Returns the memory used by the rows, in bytes.
-    pub fn bytes(&self) -> usize {
+    /*>>size_bytes*/ pub fn bytes(&self) -> usize {
         self.slots.iter().map(|slots| size_of_val(&slots[..])).sum::<usize>() + self.texts.len()
     }
 

@@ -16,7 +16,7 @@ const METRICS_MAX: usize = 1_000;
 /// The part of a sweep's plan that is needed to analyse its trials. The fields are part of the
 /// stored format.
 #[derive(Clone, Serialize, Deserialize)]
-pub struct Design {
+/*>>SweepDesign*/ pub struct Design {
     /// The title of the plan, or else of its scenario.
     pub title: String,
     /// The version of the program that ran the sweep.
@@ -36,7 +36,7 @@ pub struct Design {
 /// A rule for stopping a sweep early, once its estimates are precise enough.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Stop {
+/*>>EarlyStopRule*/ pub struct Stop {
     /// The maximum half-width of the first metric's confidence interval, as a fraction of its mean.
     /// Every setting must reach it.
     pub within: f64,
@@ -68,7 +68,7 @@ impl Design {
     }
 
     /// Returns the maximum number of trials.
-    pub fn trials(&self) -> usize {
+    /*>>max_trials*/ pub fn trials(&self) -> usize {
         self.seeds as usize * self.settings.len()
     }
 
@@ -88,7 +88,7 @@ impl Design {
     /// scenario's title and summary are excluded, so that seeds can be added and the texts
     /// corrected.
     #[doc(hidden)]
-    pub fn identity(&self, scenario: &str) -> String {
+    /*>>results_hash*/ pub fn identity(&self, scenario: &str) -> String {
         // `Scenario::to_yaml` writes each string on a single line.
         let is_prose = |line: &str| line.starts_with("title:") || line.starts_with("summary:");
         self.key(&scenario.split_inclusive('\n').filter(|line| !is_prose(line)).collect::<String>())

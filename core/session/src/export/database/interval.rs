@@ -4,14 +4,13 @@
 use crate::race::Estimate;
 
 /// Returns the mean and the lower and upper bounds of its confidence interval.
-pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
+/*>>mean_and_bounds*/ pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
     let end = |end: usize| Some(estimate?.interval?[end]);
     [estimate.map(|estimate| estimate.mean), end(0), end(1)]
 }
 
-/// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant
-/// digit.
-pub fn spread(estimate: Option<Estimate>) -> String {
+/// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant digit, with 0 to 6 decimals. Without an interval the result is the mean alone, and without an estimate it is `-`.
+/*>>format_estimate*/ pub fn spread(estimate: Option<Estimate>) -> String {
     match numbers(estimate) {
         [Some(f64::INFINITY), ..] => "∞".to_owned(),
         [Some(mean), _, Some(high)] => {
@@ -43,6 +42,7 @@ impl Axis {
             .filter(|end| end.is_finite())
             .map(|end| (end, end));
         let (low, high) = ends.reduce(|(low, high), (end, _)| (low.min(end), high.max(end)))?;
+        // Aim for 5 steps. If the range is practically empty, use the magnitude of the values instead.
         let min_step =
             if high - low > 1e-9 * high.abs().max(1e-9) { high - low } else { high.abs().max(1.0) }
                 / 5.0;
@@ -68,9 +68,9 @@ impl Axis {
     }
 
     /// Returns the position of `value` on the axis, from 0 at the first tick to 1 at the last.
-    pub fn share(&self, value: f64) -> f64 {
-        let first = self.ticks[0].0;
-        let last = self.ticks[self.ticks.len() - 1].0;
+    /*>>relative_position*/ pub fn share(&self, value: f64) -> f64 {
+        let (first, _) = self.ticks[0];
+        let (last, _) = self.ticks[self.ticks.len() - 1];
         (value - first) / (last - first)
     }
 }

@@ -72,7 +72,7 @@ impl Outages {
         self.set(None, (!has_leader).then_some("no_leader"), at);
     }
 
-    fn set(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {
+    /*>>set_outage_cause*/ fn set(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {
         if self.ongoing.get(&site).map(|outage| outage.cause) == cause {
             return;
         }

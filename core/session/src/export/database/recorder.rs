@@ -14,7 +14,7 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Incident
 use switchyard_world::world::World;
 
 /// The inputs and options of a recorded run.
-pub struct Origin<'a> {
+/*>>RunInputs*/ pub struct Origin<'a> {
     /// The scenario's file name, built-in key or link, as the user gave it.
     pub source: &'a str,
     /// The overridden scenario paths and their values.
@@ -26,7 +26,7 @@ pub struct Origin<'a> {
 }
 
 /// The progress of a run, stored in the last columns of the `runs` table.
-pub struct Reached {
+/*>>RunStatus*/ pub struct Reached {
     state: &'static str,
     now: Time,
     events: u64,
@@ -35,7 +35,7 @@ pub struct Reached {
 }
 
 /// The final results of a run.
-pub struct End<'a> {
+/*>>RunResults*/ pub struct End<'a> {
     /// The run's report.
     pub report: &'a Report<'a>,
     /// The report as a text summary.
@@ -59,8 +59,8 @@ pub struct Recorder {
     nodes: BTreeSet<NodeId>,
     /// Role changes that are not yet written, because the names of control nodes must be looked up
     /// in the `World`.
-    roles: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
-    replicas: Vec<String>,
+    /*>>pending_role_changes*/ roles: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
+    /*>>replica_names*/ replicas: Vec<String>,
 }
 
 impl Origin<'_> {
@@ -163,7 +163,7 @@ impl Recorder {
 
     /// Adds the pending rows that need names from `world`. Call this between steps, at least once
     /// every thousand steps.
-    pub fn gather(&mut self, world: &World) {
+    /*>>add_pending_rows*/ pub fn gather(&mut self, world: &World) {
         let mut lifecycles = std::mem::take(&mut self.lifecycles);
         lifecycles.take_ended(world).for_each(|lifecycle| self.add_task(world, &lifecycle));
         self.lifecycles = lifecycles;

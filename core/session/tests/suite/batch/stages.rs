@@ -38,7 +38,7 @@ fn delay_scheduling_improves_data_locality() {
         let run = Run::to_end(&parse(&text));
         let fetches = run
             .events()
-            .filter(|event| matches!(event.1, JobEvent::InputFetching { shuffle: false, .. }));
+            .filter(|(_, event)| matches!(event, JobEvent::InputFetching { shuffle: false, .. }));
         assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.metric("batch.locality"))).round());
         run.metric("batch.locality")
     };
@@ -87,7 +87,7 @@ fn speculative_copies_cut_the_makespan() {
 }
 
 /// Runs eight one-minute tasks on ten nodes, with speculative execution.
-fn speculating(stage: &str, script: &str) -> Run {
+/*>>run_with_speculation*/ fn speculating(stage: &str, script: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 1h
 nodes: [{{count: 10}}]

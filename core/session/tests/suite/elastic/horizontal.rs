@@ -73,7 +73,7 @@ fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
 
 /// Runs a service that starts with one container and receives `requests` requests that outlast the
 /// run.
-fn flooded(requests: usize, scaler: &str) -> Run {
+/*>>run_with_backlog*/ fn flooded(requests: usize, scaler: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 80s
 nodes: [{{cpu: 100}}]

@@ -8,7 +8,7 @@ use switchyard_world::world::World;
 
 /// Runs `replicas` containers that request one CPU each, so that none fits on the scenario's fixed
 /// node.
-fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
+/*>>run_with_pools*/ fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 15m
 nodes: [{{cpu: 0.5, price: 0}}]
@@ -22,7 +22,7 @@ autoscale:
     )))
 }
 
-fn orders(run: &Run) -> Vec<(u8, u16)> {
+/*>>node_orders*/ fn orders(run: &Run) -> Vec<(u8, u16)> {
     let order = |(_, adjustment)| match adjustment {
         Adjustment::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
         _ => None,
@@ -192,6 +192,7 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
             .zip(lifetimes)
             .map(|(node, lifetime)| (lifetime.end - lifetime.start) * cents(&node.name))
             .sum();
+        // Divide by the microseconds in an hour, rounding to the nearest cent.
         let expected = (sum + 1_800_000_000) / 3_600_000_000;
         let bill = &run.view.metrics.elastic.as_ref().unwrap().bill;
         let sum_of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();
