@@ -7,7 +7,7 @@ use switchyard_scenario::{Input, ReadWay, Scenario};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind};
 
-fn session(control: &str) -> Session {
+/*>>raft_session*/ fn session(control: &str) -> Session {
     let text = format!(
         "version: 1
 control: {{raft: {{nodes: 3{control}}}}}
@@ -24,7 +24,7 @@ script: [{{at: 1ms, timeout: n1}}]
     session
 }
 
-fn act(session: &mut Session, input: Input) -> Vec<Event> {
+/*>>act_and_run_one_second*/ fn act(session: &mut Session, input: Input) -> Vec<Event> {
     let from = session.view().next;
     session.act(input).unwrap();
     session.seek(session.now() + Duration::SECOND);
@@ -32,14 +32,14 @@ fn act(session: &mut Session, input: Input) -> Vec<Event> {
 }
 
 /// Returns the numbers of the voters and of the learners, according to the leader.
-fn members(session: &Session) -> [Vec<u8>; 2] {
+/*>>voters_and_learners*/ fn members(session: &Session) -> [Vec<u8>; 2] {
     let view = session.view();
     let leader = view.control.iter().find(|node| node.serving).unwrap();
     let members = leader.replica.membership;
     [members.voters, members.learners].map(|set| set.iter().map(|id| id.0 + 1).collect())
 }
 
-fn refused(events: &[Event]) -> Option<Refusal> {
+/*>>first_refusal*/ fn refused(events: &[Event]) -> Option<Refusal> {
     events.iter().find_map(|event| match &event.kind {
         EventKind::Consensus { note } => match **note {
             Why::RequestRefused { reason } => Some(reason),

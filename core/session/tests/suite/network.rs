@@ -18,7 +18,7 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-fn dropped(trace: &Trace, expected: DropReason) -> Vec<&Event> {
+/*>>drop_events*/ fn dropped(trace: &Trace, expected: DropReason) -> Vec<&Event> {
     let dropped = |event: &&Event| matches!(event.kind, EventKind::MessageDropped { reason, .. } if reason == expected);
     trace.iter().filter(dropped).collect()
 }
@@ -38,7 +38,7 @@ fn max_in_flight(trace: &Trace, from: Site, to: Site) -> usize {
             }
             _ => {}
         }
-        // A message that overflows the link is traced as sent and then dropped, so do not count it.
+        // Subtract the message that overflows a full link, which is traced as sent and then dropped.
         max = max.max(in_flight.len().saturating_sub(1));
     }
     max
@@ -55,7 +55,7 @@ script:
 ";
 
 #[test]
-fn a_slow_control_node_takes_its_time_over_each_message() {
+fn slow_control_node_delays_each_message() {
     let (world, trace) =
         run(&format!("{THREE_REPLICAS}  - {{at: 1s, slow: {{node: n2, delay: 20ms}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
@@ -92,7 +92,7 @@ fn a_leader_that_is_too_slow_is_replaced_and_comes_back_as_a_follower() {
 }
 
 #[test]
-fn an_inbox_that_is_full_takes_no_more() {
+fn full_inbox_drops_messages() {
     let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (world, trace) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n"));
     assert_eq!(world.view().control[1].unread, 1_024);

@@ -9,7 +9,7 @@ use switchyard_trace::trace::{CandidateId, DecisionReason, EventKind, Rule, Trac
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
-fn keys() -> impl Iterator<Item = &'static str> {
+/*>>placement_policy_keys*/ fn keys() -> impl Iterator<Item = &'static str> {
     Place::TABLE.iter().map(|entry| entry.key)
 }
 
@@ -100,7 +100,7 @@ fn decision_records_feasible_nodes_and_their_scores() {
 
 /// Runs `policy` and returns how many decisions reported a bound, and how many of those were proved
 /// optimal.
-fn bounds(policy: &str) -> (u32, u32) {
+/*>>count_bounded_and_proved_decisions*/ fn bounds(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
     let (_, trace) = run(&text);
@@ -212,7 +212,7 @@ workload:
 }
 
 #[test]
-fn a_plan_of_the_whole_graph_beats_the_next_free_node() {
+fn heft_and_cpop_beat_first_fit_on_a_task_graph() {
     let first_fit = graph_makespan("first_fit");
     for policy in ["heft", "cpop"] {
         assert!(

@@ -108,7 +108,7 @@ fn parse_errors_have_a_position() {
 }
 
 #[test]
-fn names_are_those_of_the_scenario() {
+fn names_are_checked_against_the_scenario() {
     let scenario = builtin::scenario("playground").unwrap();
     for good in [
         "queue of w8 > 1",
@@ -135,7 +135,7 @@ fn names_are_those_of_the_scenario() {
 }
 
 /// Runs `session` until the predicate `text` becomes true, and returns the hit.
-fn stop(session: &mut Session, text: &str) -> Option<Hit> {
+/*>>run_until_predicate*/ fn stop(session: &mut Session, text: &str) -> Option<Hit> {
     match session.advance_until(Time::NEVER, u64::MAX, &mut Watch::new([parse(text)])) {
         Advanced::Stopped(hit) => Some(hit),
         Advanced::Arrived => None,
@@ -194,7 +194,7 @@ fn a_run_stops_at_exactly_the_event() {
 }
 
 #[test]
-fn two_leaders_are_found_where_a_stale_one_goes_on() {
+fn two_leaders_predicate_detects_a_stale_leader() {
     let mut session = Session::new(builtin::scenario("stale-leader").unwrap()).unwrap();
     stop(&mut session, "two leaders").expect("the scenario is about that");
     let leader_count = |session: &Session| {
@@ -220,7 +220,7 @@ fn breakpoint_hits_the_same_event_after_rewinding() {
 }
 
 #[test]
-fn the_events_before_and_after_are_found() {
+fn previous_and_next_events_of_a_category_are_found() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     session.seek(Time(60_000_000));
     for kind in [

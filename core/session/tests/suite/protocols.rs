@@ -12,11 +12,11 @@ use switchyard_world::expect;
 use switchyard_world::view::{ProbeFigures, View};
 use switchyard_world::world::World;
 
-fn keys() -> impl Iterator<Item = &'static str> {
+/*>>protocol_keys*/ fn keys() -> impl Iterator<Item = &'static str> {
     Consensus::TABLE[1..].iter().map(|entry| entry.key)
 }
 
-fn text(control: &str, rest: &str, script: &str) -> String {
+/*>>scenario_yaml*/ fn text(control: &str, rest: &str, script: &str) -> String {
     format!(
         "version: 1\nuntil: 3s\nnodes: []\nnetwork: {{latency: {{fixed: 5ms}}}}\ncontrol: {control}\n{rest}\nscript: [{{at: 0s, timeout: n1}}, {script}]"
     )
@@ -55,7 +55,7 @@ fn final_view_per_protocol(key: &str) -> Vec<View> {
         .collect()
 }
 
-fn meets_its_claims(scenario: &Scenario) -> bool {
+/*>>meets_expectations*/ fn meets_its_claims(scenario: &Scenario) -> bool {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     expect::claims(scenario, &world.view(), &world).iter().all(expect::Claim::is_met)
@@ -125,14 +125,14 @@ fn cost_per_command_matches_the_protocol_comparison_table() {
             "compare: {probe: 40ms}",
             "",
         );
-        let found = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap())
+        let probe = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap())
             .0
             .metrics
             .probe
             .unwrap();
         let costs =
-            [found.messages, found.disk_writes, found.round_trips].map(|cost| cost.round() as i32);
-        assert_eq!(costs, [messages, writes, trips], "{key}: {found:?}");
+            [probe.messages, probe.disk_writes, probe.round_trips].map(|cost| cost.round() as i32);
+        assert_eq!(costs, [messages, writes, trips], "{key}: {probe:?}");
     }
 }
 
@@ -155,10 +155,10 @@ fn lanes_notice_a_crash_together_and_zab_recovers_last() {
         .iter()
         .map(|view| view.metrics.probe.unwrap())
         .collect();
-    let noticed =
+    let detection_micros =
         |lane: usize| probes[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
-    assert!(noticed(0).abs_diff(noticed(1)) < 10_000, "{probes:?}");
-    assert!(noticed(0).abs_diff(noticed(2)) < 10_000, "{probes:?}");
+    assert!(detection_micros(0).abs_diff(detection_micros(1)) < 10_000, "{probes:?}");
+    assert!(detection_micros(0).abs_diff(detection_micros(2)) < 10_000, "{probes:?}");
     assert!(
         probes[2].longest_outage > probes[0].longest_outage.max(probes[1].longest_outage) + 0.04,
         "{probes:?}"
@@ -171,7 +171,7 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
         let failover = view.metrics.probe.unwrap().failover.unwrap();
         assert!(failover.phases[0].is_some(), "{failover:?}");
         assert!(failover.phases.is_sorted(), "{failover:?}");
-        // A no-op, the announcement, the wait for the next write, and its two round trips.
+        // `phases[2]` is the time at which the new leader is elected. The bound allows for its no-op, its announcement, the wait for the next write, and that write's two round trips.
         assert!(
             failover.answered.unwrap().since(failover.phases[2].unwrap()).0 < 55_000,
             "{failover:?}"
@@ -219,7 +219,7 @@ fn multi_paxos_keeps_to_its_window() {
 
 /// Junqueira, Reed and Serafini, step f.1.1.
 #[test]
-fn a_zab_follower_that_restarts_joins_the_epoch_that_runs() {
+fn restarted_zab_follower_joins_the_current_epoch() {
     let (view, events) = run_with_probe("zab", "{at: 1s, crash: n2}, {at: 2s, restart: n2}");
     let after = events.iter().skip_while(|event| **event != EventKind::ReplicaRestarted);
     let reasons = after.filter_map(|event| {

@@ -26,7 +26,7 @@ fn settings(axes: &[&str]) -> Vec<Setting> {
     product(&axes.iter().map(|text| axis(text).unwrap()).collect::<Vec<_>>()).unwrap()
 }
 
-fn queue(key: &str) -> QueuePolicy {
+/*>>queue_policy*/ fn queue(key: &str) -> QueuePolicy {
     QueuePolicy::new(key).unwrap()
 }
 
@@ -195,6 +195,7 @@ fn pairing_narrows_the_confidence_interval() {
     let table = race(&scenario, &settings(&["queue=fcfs,srtf"]), 20);
     assert_eq!(table.seeds, 20);
     let width = |interval: Option<[f64; 2]>| interval.map(|[low, high]| high - low).unwrap();
+    // Metric 2 is the mean turnaround.
     let mean = |lane: usize| table.lanes[lane].figures[2].unwrap();
     let paired = table.lanes[1].paired.unwrap().difference;
     assert!(
@@ -210,7 +211,7 @@ fn pairing_narrows_the_confidence_interval() {
 #[test]
 fn lanes_with_other_tasks_are_refused() {
     let scenario = builtin::scenario("single-queue").unwrap();
-    let refused = |text: &str| {
+    let error_message = |text: &str| {
         let settings = [setting("as-is").unwrap(), setting(text).unwrap()];
         Race::new(&scenario, &settings, 1)
             .err()
@@ -219,7 +220,7 @@ fn lanes_with_other_tasks_are_refused() {
     };
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
         let top = path.split(['.', '=']).next().unwrap();
-        let message = refused(path);
+        let message = error_message(path);
         assert!(message.starts_with("lane "), "{message}");
         assert!(
             message.contains(&format!("{top}: the lanes of a race have the same tasks")),
@@ -227,7 +228,7 @@ fn lanes_with_other_tasks_are_refused() {
         );
     }
     assert_eq!(
-        refused("queue=sjff").split(": expected").next(),
+        error_message("queue=sjff").split(": expected").next(),
         Some("lane sjff: policies.queue: there is no queue policy \"sjff\"")
     );
     let many = vec![setting("as-is").unwrap(); 7];
@@ -278,8 +279,7 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
     assert_eq!(crossings.len(), 1);
     assert!(crossings[0].clear, "{crossings:?}");
     assert!((0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
-    // Common random numbers: the arrivals of the first lane have the load that was asked for, in
-    // all lanes alike.
+    // All lanes and loads use common random numbers, so sweeping the load 0.5 alone gives the same point.
     let again = Sweep::new(&scenario, &settings, vec![0.5], 4).map(|mut sweep| {
         while !sweep.advance(u64::MAX).unwrap() {}
         sweep.curves().points[0].clone()
@@ -289,7 +289,7 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
 
 #[test]
 fn a_sweep_needs_a_load_to_change() {
-    let refused = |key: &str| {
+    let error_message = |key: &str| {
         let scenario = builtin::scenario(key).unwrap();
         Sweep::new(&scenario, &settings(&["queue=fcfs,sjf"]), vec![0.5], 1)
             .err()
@@ -297,11 +297,11 @@ fn a_sweep_needs_a_load_to_change() {
             .to_string()
     };
     assert_eq!(
-        refused("convoy-fcfs"),
+        error_message("convoy-fcfs"),
         "workload.0: the tasks of this source are written out, and only drawn arrivals have a rate to change"
     );
     assert_eq!(
-        refused("first-election"),
+        error_message("first-election"),
         "workload: there are no tasks, so there is no load to change"
     );
 }

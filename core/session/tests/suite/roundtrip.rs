@@ -1,5 +1,4 @@
-//! Tests that any scenario survives a round trip through YAML, JSON and a link, and that damaged
-//! links give clear errors.
+//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees survive one through a link, and that damaged links give clear errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -79,7 +78,7 @@ fn arrivals() -> impl Strategy<Value = Arrivals> {
     ]
 }
 
-fn value(kind: ParamKind) -> BoxedStrategy<Value> {
+/*>>param_value*/ fn value(kind: ParamKind) -> BoxedStrategy<Value> {
     match kind {
         ParamKind::Duration { min, max, .. } => (min.0..=max.0.min(LONGEST / 9))
             .prop_map(|micros| Value::Duration(Duration(micros)))
@@ -515,12 +514,12 @@ proptest! {
 
 #[test]
 fn invalid_branch_trees_are_refused() {
-    let refused = |changed: &dyn Fn(&mut Link)| {
+    let decode_error = |modify: &dyn Fn(&mut Link)| {
         let mut link = Link::to(builtin::scenario("playground").unwrap());
         let child_of =
             |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
         link.tree.branches.extend([child_of(0), child_of(1)]);
-        changed(&mut link);
+        modify(&mut link);
         link::decode(&link.encode())
             .unwrap_err()
             .to_string()
@@ -528,26 +527,26 @@ fn invalid_branch_trees_are_refused() {
     };
     let parent = "parent: every branch but the first hangs on an earlier one";
     assert_eq!(
-        refused(&|link| link.tree.branches[0].parent = Some((0, Time(1)))),
+        decode_error(&|link| link.tree.branches[0].parent = Some((0, Time(1)))),
         format!("branches.0.{parent}")
     );
     assert_eq!(
-        refused(&|link| link.tree.branches[1].parent = None),
+        decode_error(&|link| link.tree.branches[1].parent = None),
         format!("branches.1.{parent}")
     );
     assert_eq!(
-        refused(&|link| link.tree.branches[2].parent = Some((2, Time(1)))),
+        decode_error(&|link| link.tree.branches[2].parent = Some((2, Time(1)))),
         format!("branches.2.{parent}")
     );
     let index_error = "branch, beside: two of 3 branches were expected, counted from 0";
-    assert_eq!(refused(&|link| link.tree.present = 3), index_error);
-    assert_eq!(refused(&|link| link.tree.beside = Some(0)), index_error);
+    assert_eq!(decode_error(&|link| link.tree.present = 3), index_error);
+    assert_eq!(decode_error(&|link| link.tree.beside = Some(0)), index_error);
     let many = |link: &mut Link| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);
-    assert_eq!(refused(&many), "branches: there are 23, and at most 16");
+    assert_eq!(decode_error(&many), "branches: there are 23, and at most 16");
     let long = |link: &mut Link| link.tree.branches[1].name = Some("x".repeat(61));
-    assert_eq!(refused(&long), "branches.1.name: a branch's name has at most 60 characters");
+    assert_eq!(decode_error(&long), "branches.1.name: a branch's name has at most 60 characters");
     let long_view = |link: &mut Link| drop(link.view.insert("tab".to_owned(), "x".repeat(65)));
-    assert_eq!(refused(&long_view), "view: there are at most 16 words of 64 bytes");
+    assert_eq!(decode_error(&long_view), "view: there are at most 16 words of 64 bytes");
 }
 
 #[test]

@@ -67,7 +67,7 @@ fn assert_same_as_fresh(session: &mut Session, context: &str) {
 }
 
 /// Returns a random user input for any scenario. Many are invalid and will be rejected.
-fn input(rng: &mut Rng, view: &View) -> Input {
+/*>>random_input*/ fn input(rng: &mut Rng, view: &View) -> Input {
     let mut names: Vec<_> = view.workers.iter().map(|worker| worker.name.clone()).collect();
     names.extend(view.control.iter().map(|node| node.name.clone()));
     let Some(name) = names.get(rng.below(names.len().max(1) as u64) as usize).cloned() else {

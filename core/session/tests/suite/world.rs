@@ -8,11 +8,11 @@ use switchyard_session::builtin;
 use switchyard_trace::trace::{EventKind, Fingerprint, RequeueReason, Trace};
 use switchyard_world::world::World;
 
-pub fn scenario(text: &str) -> Scenario {
+/*>>parse_scenario*/ pub fn scenario(text: &str) -> Scenario {
     Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-pub fn run(text: &str) -> (World, Trace) {
+/*>>run_traced*/ pub fn run(text: &str) -> (World, Trace) {
     let mut world = World::new(&scenario(text)).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
@@ -35,7 +35,7 @@ fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
             | EventKind::TaskBlocked { task, .. } => {
                 let start = running.remove(&task).unwrap();
                 match bars.last_mut() {
-                    Some(last) if last.0 == task.0 && last.2 == start => last.2 = at,
+                    Some((last_task, _, last_end)) if *last_task == task.0 && *last_end == start => *last_end = at,
                     _ => bars.push((task.0, start, at)),
                 }
             }
@@ -105,7 +105,7 @@ workload: [{tasks: [{work: 6s}, {work: 8s}, {work: 7s}, {work: 3s}]}]
     assert_eq!(gantt(&trace), [(3, 0, 3), (0, 3, 9), (2, 9, 16), (1, 16, 24)]);
 }
 
-const RANDOM: &str = "
+/*>>RANDOM_SCENARIO*/ const RANDOM: &str = "
 version: 1
 seed: 5
 nodes: [{count: 4, cpu: 2, memory: 4}]
@@ -124,7 +124,7 @@ workload:
     priority: 2
 ";
 
-fn random(queue: &str, binding: &str) -> String {
+/*>>random_scenario*/ fn random(queue: &str, binding: &str) -> String {
     RANDOM.replace("QUEUE", queue).replace("BINDING", binding)
 }
 
@@ -198,7 +198,7 @@ fn work_is_conserved() {
     }
 }
 
-const CRASH: &str = "
+/*>>CRASH_SCENARIO*/ const CRASH: &str = "
 version: 1
 nodes: [{count: 2}]
 policies: {balance: round_robin, detect: {heartbeat: 100ms, timeout: 350ms}}
@@ -486,7 +486,7 @@ script: [{script}]
     // No work is lost to rounding when tasks end between two microseconds.
     let thirds: Vec<_> =
         (0..7).map(|index| format!("{{arrival: {}us, work: 1s}}", index * 333_333)).collect();
-    assert_eq!(finish_times("{}", &thirds.join(", "), "").last().map(|end| end.1), Some(7_000_000));
+    assert_eq!(finish_times("{}", &thirds.join(", "), "").last().map(|&(_, time)| time), Some(7_000_000));
 }
 
 #[test]

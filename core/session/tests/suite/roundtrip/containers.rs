@@ -18,7 +18,7 @@ pub fn labels() -> impl Strategy<Value = BTreeMap<String, String>> {
     btree_map(text(), text(), 0..3)
 }
 
-pub fn extended() -> impl Strategy<Value = BTreeMap<String, u64>> {
+/*>>extended_resources*/ pub fn extended() -> impl Strategy<Value = BTreeMap<String, u64>> {
     btree_map(text(), any::<u64>(), 0..3)
 }
 
@@ -40,7 +40,7 @@ fn toleration() -> impl Strategy<Value = Toleration> {
     })
 }
 
-fn matching() -> impl Strategy<Value = Match> {
+/*>>label_selector*/ fn matching() -> impl Strategy<Value = Match> {
     let all = [
         Operator::In,
         Operator::NotIn,
@@ -115,7 +115,7 @@ fn image() -> impl Strategy<Value = Image> {
     (text(), real()).prop_map(|(name, size)| Image { name, size })
 }
 
-fn fails() -> impl Strategy<Value = Fails> {
+/*>>failure_spec*/ fn fails() -> impl Strategy<Value = Fails> {
     (distribution(), select(vec![Failure::Exit, Failure::Hang]), of(any::<u32>()))
         .prop_map(|(after, failure, times)| Fails { after, how: failure, times })
 }
