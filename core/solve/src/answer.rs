@@ -1,5 +1,4 @@
-//! JSON output for solved exercises. Fields keep their insertion order, numbers are rounded to six
-//! decimals, and integers have no decimal point.
+//! JSON output for solved exercises. Fields keep their insertion order. An `Answer::Number` is rounded to six decimals, and has no decimal point if it is an integer.
 
 use super::Problem;
 use serde::ser::{Serialize, SerializeMap, Serializer};
@@ -46,7 +45,7 @@ impl Answer {
         }
     }
 
-    /// Adds the field `notes` to a labelled answer, if there are any.
+    /// Adds the field `notes` to a record or a map, unless `notes` is empty or the field already exists.
     pub(super) fn add_notes(&mut self, notes: &[Note]) {
         if notes.is_empty() || self.has_key("notes") {
             return;
@@ -65,7 +64,7 @@ impl Answer {
 }
 
 /// Combines a case's answer or error with its `label`, which is its `id` or `name` field.
-pub(super) fn labelled(
+/*>>with_case_label*/ pub(super) fn labelled(
     label: Option<(&'static str, Value)>,
     answer: Result<Answer, Problem>,
 ) -> Answer {
@@ -82,7 +81,7 @@ pub(super) fn labelled(
 }
 
 /// Returns an error answer without a label.
-pub(super) fn problem(problem: &Problem) -> Answer {
+/*>>error_record*/ pub(super) fn problem(problem: &Problem) -> Answer {
     Answer::Record(vec![("error", path_and_message(problem))])
 }
 
@@ -94,7 +93,7 @@ fn path_and_message(problem: &Problem) -> Answer {
 }
 
 /// Builds a record of numbers.
-pub(super) fn numbers(fields: impl IntoIterator<Item = (&'static str, f64)>) -> Answer {
+/*>>number_record*/ pub(super) fn numbers(fields: impl IntoIterator<Item = (&'static str, f64)>) -> Answer {
     Answer::Record(fields.into_iter().map(|(key, number)| (key, Answer::Number(number))).collect())
 }
 

@@ -34,7 +34,7 @@ pub(super) fn lvs_weighted_round_robin(case: &JsonInput) -> Result<Answer, Probl
     cycle(case, "lvs_weighted_round_robin", "sequence")
 }
 
-fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Answer, Problem> {
+/*>>solve_one_cycle*/ fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Answer, Problem> {
     let nodes = read_nodes(case)?;
     let sum: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
     let picks =

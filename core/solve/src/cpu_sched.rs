@@ -128,10 +128,10 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         "processor_sharing" => scenarios::machine(servers as u16, policy.clone(), vec![tasks]),
         _ => scenarios::scenario(servers as u16, policy.clone(), vec![tasks]),
     };
-    let is_refused = |job: &Job| {
+    let has_unsupported_bursts = |job: &Job| {
         job.bursts.iter().any(|burst| !burst.suits(scenario.policies.binding, job.length))
     };
-    if let Some(job) = jobs.iter().position(is_refused) {
+    if let Some(job) = jobs.iter().position(has_unsupported_bursts) {
         let message = "with several servers, a job begins and ends with a CPU burst";
         return Err(case.problem_at(&format!("jobs[{job}].bursts"), message));
     }
@@ -159,7 +159,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     })
 }
 
-fn run(
+/*>>simulate_into_chart*/ fn run(
     case: &JsonInput,
     mut config: RunConfig,
     context_switch: Duration,
@@ -215,7 +215,8 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
         "priority_preemptive" | "priority_preemptive_resume" => {
             Some(("preemptive", Value::Flag(true)))
         }
-        "dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
+        // Option 1 of `by` is `deadline`.
+"dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
         _ => None,
     };
     with_params(policy, implied_by_name.into_iter().collect(), &params)
@@ -343,6 +344,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
         },
     };
     let time = |key: &str| read_ticks(&job.field(key, "a number of ticks from 0 up")?);
+    // The options of `by` are `period` (0) and `deadline` (1).
     let by_deadline = policy.key() == "rate_monotonic" && policy.keyed_values().choice("by") == 1;
     let mut priority = None;
     let mut deadline = None;

@@ -6,8 +6,7 @@ use num_rational::Ratio;
 
 pub(super) type Fraction = Ratio<i128>;
 
-/// The maximum value of a number's digits, small enough that quotients of three numbers fit into
-/// 128 bits.
+/// The maximum of a number with its decimal point removed. It is small enough that quotients of three numbers fit into 128 bits.
 const DIGITS_MAX: i128 = 1_000_000_000_000_000;
 const DECIMALS_MAX: usize = 6;
 

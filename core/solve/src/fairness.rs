@@ -99,7 +99,7 @@ pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
 }
 
 /// Reads a list, parsing each item with `read`.
-fn fractions(
+/*>>read_fractions*/ fn fractions(
     input: &JsonInput,
     read: fn(&JsonInput) -> Result<Fraction, Problem>,
 ) -> Result<Vec<Fraction>, Problem> {
@@ -112,7 +112,7 @@ fn fractions(
 }
 
 /// Reads a weight for each user. All are 1 if the field is absent.
-fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
+/*>>read_user_weights*/ fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
     let Some(input) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
     let weights = fractions(&input, read_positive_fraction)?;
     if weights.len() == users {

@@ -54,7 +54,7 @@ impl<'a> JsonInput<'a> {
     }
 
     /// Returns the field `key`, or `None` if it is absent or null.
-    pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
+    /*>>optional_field*/ pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
         let found = self.object()?.get(key).filter(|value| !value.is_null());
         self.field_reads.record(self.value, key);
         Ok(found.map(|value| Self { value, path: self.path_of(key), ..*self }))
@@ -122,7 +122,7 @@ impl<'a> JsonInput<'a> {
         if number > 0.0 { Ok(number) } else { Err(self.mismatch("a number above 0")) }
     }
 
-    pub(super) fn positive(&self, key: &str) -> Result<f64, Problem> {
+    /*>>positive_number*/ pub(super) fn positive(&self, key: &str) -> Result<f64, Problem> {
         self.field(key, "a number above 0")?.as_positive()
     }
 

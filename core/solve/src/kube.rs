@@ -81,7 +81,8 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     )))
 }
 
-fn expect_record(answer: Answer) -> Answer {
+/// Wraps `answer` in a record whose only field is `expect`.
+/*>>wrap_in_expect_field*/ fn expect_record(answer: Answer) -> Answer {
     Answer::Record(vec![("expect", answer)])
 }
 
@@ -155,7 +156,7 @@ fn to_problem(input: &JsonInput, invalid: &Invalid) -> Problem {
 }
 
 /// Returns a term that matches every node except those in `names`.
-fn all_but(names: Vec<String>) -> Result<NodeTerm, Invalid> {
+/*>>term_excluding_nodes*/ fn all_but(names: Vec<String>) -> Result<NodeTerm, Invalid> {
     let requirement = switchyard_algorithms::kube::Requirement::new(
         "metadata.name",
         switchyard_algorithms::kube::Operator::NotIn,

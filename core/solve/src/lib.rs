@@ -68,7 +68,7 @@ impl Problem {
 /// A function that solves one case of an exercise kind.
 type Solver = fn(&JsonInput) -> Result<Answer, Problem>;
 
-/// Every kind of exercise.
+/// The kinds of exercise that every build has, each with its solver.
 const KINDS: &[(&str, Solver)] = &[
     ("cpu_sched/cases", cpu_sched::solve),
     ("cpu_sched/parallel_makespan", makespan::solve),
@@ -286,7 +286,7 @@ fn solver(document: &JsonInput) -> Result<Solver, Problem> {
 }
 
 /// Converts a JSON syntax error, moving the position from the end of the message into `path`.
-fn not_json(error: &serde_json::Error) -> Problem {
+/*>>json_syntax_problem*/ fn not_json(error: &serde_json::Error) -> Problem {
     let message = error.to_string();
     let reason = message.rsplit_once(" at line ").map_or(&*message, |(reason, _)| reason);
     Problem::new(

@@ -43,7 +43,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 }
 
 /// Reads a length in ticks and returns it in microseconds, with one second per tick.
-fn length(input: &JsonInput) -> Result<u64, Problem> {
+/*>>read_length_micros*/ fn length(input: &JsonInput) -> Result<u64, Problem> {
     let max = LONGEST / JOBS_MAX as u64;
     let length =
         Duration::from_secs_f64(input.as_number()?).filter(|length| (1..=max).contains(&length.0));
@@ -52,7 +52,7 @@ fn length(input: &JsonInput) -> Result<u64, Problem> {
         .ok_or_else(|| input.mismatch(&format!("a length above 0 and at most {}", Duration(max))))
 }
 
-fn greedy(machines: usize, lengths: &[u64]) -> u64 {
+/*>>greedy_makespan*/ fn greedy(machines: usize, lengths: &[u64]) -> u64 {
     let mut harness = BalancerHarness::new("greedy");
     let mut nodes = BalancerHarness::idle_nodes(&vec![1; machines]);
     for &length in lengths {

@@ -10,7 +10,7 @@ pub(super) fn compare(left: &str, right: &str) -> Ordering {
 /// A run of digits, or any other single byte. The fields are compared in this order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Token<'a> {
-    /// The byte itself, or `0` for every number.
+    /// The byte itself, or `b'0'` for a run of digits.
     byte: u8,
     digit_count: usize,
     /// The digits without leading zeros. They are not parsed, because a number may have any length.

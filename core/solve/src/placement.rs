@@ -27,11 +27,11 @@ use super::json_input::JsonInput;
 /// The maximum number of items, jobs, tasks or services in a case.
 const ITEMS_MAX: usize = 1_000;
 
-/// The maximum number of resources, agents, machines or nodes in a case.
+/// The maximum number of machines in a job shop, of processors under HEFT, and of variables or of constraints of one kind in a linear program.
 const DIMENSION_MAX: usize = 1_000;
 
 /// Reads the list `key`, with at most `max` items.
-fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
+/*>>read_bounded_list*/ fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = case.list(key)?;
     if list.len() <= max {
         Ok(list)
@@ -41,7 +41,7 @@ fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput
 }
 
 /// Reads the list `key`, with at most `max` numbers.
-fn numbers<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
+/*>>read_bounded_numbers*/ fn numbers<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let numbers = list(case, key, max)?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
@@ -55,7 +55,7 @@ fn read_row<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
 }
 
 /// Reads the field `key` as a matrix of `rows` by `columns` numbers.
-fn rows<'a>(
+/*>>read_matrix*/ fn rows<'a>(
     case: &JsonInput<'a>,
     key: &str,
     rows: usize,
@@ -76,16 +76,16 @@ fn rows<'a>(
     found.iter().map(row).collect()
 }
 
-fn integer(number: usize) -> Answer {
+/*>>integer_answer*/ fn integer(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 
 /// Converts indices to a list answer.
-fn indices(indices: &[usize]) -> Answer {
+/*>>indices_answer*/ fn indices(indices: &[usize]) -> Answer {
     Answer::List(indices.iter().map(|&index| integer(index)).collect())
 }
 
 /// Returns the error for a search that exhausted its budget.
-fn gave_up(case: &JsonInput) -> Problem {
+/*>>budget_exhausted_error*/ fn gave_up(case: &JsonInput) -> Problem {
     case.problem("the optimum of this case takes too long to find")
 }

@@ -52,7 +52,7 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
         }
         let (srtt, rttvar) = match previous {
             None => (time, time / 2.0),
-            // RTTVAR is computed from the previous SRTT.
+            // The gains 1/8 and 1/4 are α and β of RFC 6298. RTTVAR is computed from the previous SRTT.
             Some((srtt, rttvar)) => {
                 let deviation: f64 = srtt - time;
                 (
@@ -104,8 +104,8 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
         let rough = points.iter().map(coordinate).sum::<f64>() / count;
         rough + points.iter().map(|point| coordinate(point) - rough).sum::<f64>() / count
     };
-    let x_mean = mean(|point| point.0);
-    let y_mean = mean(|point| point.1);
+    let x_mean = mean(|&(x, _)| x);
+    let y_mean = mean(|&(_, y)| y);
     let mut line = LinearModel::new(0.0);
     points.iter().for_each(|(x, y)| line.learn([1.0, x - x_mean], y - y_mean, 1.0));
     let [centred_intercept, slope] = line.theta();
@@ -227,7 +227,7 @@ fn numbers(case: &JsonInput, key: &str) -> Result<Vec<f64>, Problem> {
 }
 
 /// Returns the index of the column `name`, if the case names its columns.
-fn column(case: &JsonInput, name: &str) -> Result<Option<usize>, Problem> {
+/*>>column_index*/ fn column(case: &JsonInput, name: &str) -> Result<Option<usize>, Problem> {
     let Some(columns) = case.optional("columns")? else { return Ok(None) };
     let names = columns.items()?.iter().map(JsonInput::as_text).collect::<Result<Vec<_>, _>>()?;
     Ok(names.iter().position(|candidate| *candidate == name))

@@ -1,8 +1,7 @@
 //! Exercises on replication protocols other than Raft. A test vector puts one server in a `given`
 //! state and feeds it events; a script drives several servers.
 //!
-//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number.
-//! Commands are strings.
+//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number, except that the view service of primary-backup comes last. Commands are strings.
 
 pub(super) mod multi_paxos;
 pub(super) mod paxos;
@@ -208,7 +207,7 @@ impl<P: Protocol<Command = String>> Server<P> {
         self.step(|replica, out| replica.on_message(from, message, out));
     }
 
-    fn fire(&mut self, timer: P::Timer) {
+    /*>>fire_timer*/ fn fire(&mut self, timer: P::Timer) {
         self.step(|replica, out| replica.on_timer(timer, out));
     }
 
@@ -255,29 +254,29 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 }
 
-fn entry(command: &str) -> Entry<String> {
+/*>>command_entry*/ fn entry(command: &str) -> Entry<String> {
     Entry {
         term: Term(0),
         payload: Payload::Command { stamp: Stamp::default(), command: command.to_owned() },
     }
 }
 
-fn command(entry: &Entry<String>) -> &str {
+/*>>command_text*/ fn command(entry: &Entry<String>) -> &str {
     match &entry.payload {
         Payload::Command { command, .. } => command,
         _ => NOOP,
     }
 }
 
-fn commands(log: &Suffix<String, ()>) -> Vec<&str> {
+/*>>command_texts*/ fn commands(log: &Suffix<String, ()>) -> Vec<&str> {
     log.entries.iter().map(command).collect()
 }
 
-fn suffix(previous: Index, entries: Entries<String>) -> Box<Suffix<String, ()>> {
+/*>>log_suffix*/ fn suffix(previous: Index, entries: Entries<String>) -> Box<Suffix<String, ()>> {
     Box::new(Suffix { checkpoint: None, previous, entries })
 }
 
-fn journal(entries: Entries<String>) -> Journal<String, ()> {
+/*>>journal_from_entries*/ fn journal(entries: Entries<String>) -> Journal<String, ()> {
     let mut journal = Journal::default();
     journal.edit(Edit::Append(entries));
     journal
@@ -287,7 +286,7 @@ fn name_of<T: PartialEq>(options: &[(&'static str, T)], value: &T) -> &'static s
     options.iter().find(|(_, candidate)| candidate == value).map_or("", |(name, _)| name)
 }
 
-fn answer(fields: &Value) -> Answer {
+/*>>answer_from_json*/ fn answer(fields: &Value) -> Answer {
     let fields = fields.as_object().into_iter().flatten();
     Answer::Map(fields.map(|(key, value)| (key.clone(), Answer::Verbatim(value.clone()))).collect())
 }

@@ -1,9 +1,6 @@
 //! Queueing theory exercises: the steady-state means of a station, by formula or by simulation.
 //!
-//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the
-//! queue; L and Lq are the corresponding numbers of jobs. With
-//! `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation where
-//! possible.
+//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the queue; L and Lq are the corresponding numbers of jobs. With `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation. M/M/1/K and M/M/∞ reject that field.
 
 mod formula;
 mod service;
@@ -32,7 +29,7 @@ enum Station {
     /// M/G/1: Poisson arrivals, any service distribution, one server.
     General { arrival_rate: f64, service: ServiceDistribution, order: ServiceOrder },
     /// Classes of decreasing priority.
-    Classes { classes: Vec<Class>, preemptive: bool },
+    /*>>PriorityClasses*/ Classes { classes: Vec<Class>, preemptive: bool },
 }
 
 /// The service discipline.
@@ -40,12 +37,12 @@ enum Station {
 enum ServiceOrder {
     FirstCome,
     /// Processor sharing: all jobs are served at once, with equal shares.
-    Shared,
+    /*>>ProcessorSharing*/ Shared,
     ShortestRemaining,
     ShortestJob,
 }
 
-struct Class {
+/*>>PriorityClass*/ struct Class {
     arrival_rate: f64,
     service: ServiceDistribution,
 }
@@ -152,8 +149,7 @@ fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
 }
 
 impl Station {
-    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep
-    /// up.
+    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep up. For M/M/∞ it is the mean number of busy servers.
     fn load(&self) -> f64 {
         match self {
             Self::Markov { arrival_rate, service_rate, servers, .. } => {

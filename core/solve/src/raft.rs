@@ -182,7 +182,7 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
 
 /// Returns the parameters of the Raft paper with fast backtracking, eager commit and the extensions
 /// in `options`.
-fn params(case: &JsonInput) -> Result<Params, Problem> {
+/*>>read_params*/ fn params(case: &JsonInput) -> Result<Params, Problem> {
     let options = case.optional("options")?;
     let flag = |key: &str| -> Result<bool, Problem> {
         let flag = options.as_ref().map(|options| options.optional(key)).transpose()?.flatten();
@@ -199,7 +199,7 @@ fn params(case: &JsonInput) -> Result<Params, Problem> {
     })
 }
 
-fn storage(input: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
+/*>>read_storage*/ fn storage(input: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
     let mut storage = Storage {
         current_term: read_term(&input.field("term", "the current term")?)?,
         voted_for: input
@@ -230,7 +230,7 @@ fn storage(input: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>
     Ok((storage, base))
 }
 
-fn role(input: &JsonInput) -> Result<SettingRole, Problem> {
+/*>>read_role*/ fn role(input: &JsonInput) -> Result<SettingRole, Problem> {
     let read_peer_indices = |key: &str| -> Result<Vec<(ReplicaId, Index)>, Problem> {
         let Some(indices) = input.optional(key)? else { return Ok(Vec::new()) };
         let read_entry = |(name, index): (String, JsonInput)| {
@@ -306,7 +306,7 @@ fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
 
 /// Delivers messages in send order until none is in flight, dropping those that `should_deliver`
 /// rejects.
-fn settle(servers: &mut [Server], out: &mut Outbox<Server>, should_deliver: fn(&Message) -> bool) {
+/*>>deliver_until_idle*/ fn settle(servers: &mut [Server], out: &mut Outbox<Server>, should_deliver: fn(&Message) -> bool) {
     let mut in_flight = std::collections::VecDeque::new();
     let mut from = ReplicaId(0);
     loop {

@@ -1,6 +1,4 @@
-//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and
-//! batch jobs. Each runs a policy implementation with the case's fields as parameters. Cases use
-//! milliseconds, and policies microseconds.
+//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and batch jobs. Most run a policy implementation with the case's fields as parameters. Policies use microseconds. Most cases use milliseconds, but `gobreaker` and fields whose names end in `S` use seconds.
 
 pub(super) mod retry;
 pub(super) mod guard;
@@ -18,7 +16,7 @@ use switchyard_base::policy::{Family, ParamKind, Policy, Value};
 
 type SolveResult = Result<Answer, Problem>;
 
-/// The largest count of anything in a case.
+/// The default upper limit of a count in a case, such as a number of replicas or of attempts.
 const COUNT_MAX: u32 = 1_000_000;
 
 /// Builds the policy `key` with parameters read from `input`. `names` is a space-separated list of
@@ -50,21 +48,21 @@ fn read_mapped_policy<F: Family>(
 }
 
 impl JsonInput<'_> {
-    fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
+    /*>>as_number_within*/ fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
         Some(self.as_number()?)
             .filter(|number| (min..=max).contains(number))
             .ok_or_else(|| self.mismatch(&format!("a number from {min} to {max}")))
     }
 
-    fn as_amount(&self) -> Result<f64, Problem> {
+    /*>>as_non_negative*/ fn as_amount(&self) -> Result<f64, Problem> {
         self.as_within(0.0, 1e12)
     }
 
-    fn as_share(&self) -> Result<f64, Problem> {
+    /*>>as_proportion*/ fn as_share(&self) -> Result<f64, Problem> {
         self.as_within(0.0, 1.0)
     }
 
-    fn as_quantity(&self) -> Result<u32, Problem> {
+    /*>>as_small_count*/ fn as_quantity(&self) -> Result<u32, Problem> {
         Ok(self.as_integer(0, COUNT_MAX.into())? as u32)
     }
 
@@ -82,7 +80,7 @@ impl JsonInput<'_> {
         }
     }
 
-    fn as_one_of(&self, options: &[&str]) -> Result<usize, Problem> {
+    /*>>as_option_index*/ fn as_one_of(&self, options: &[&str]) -> Result<usize, Problem> {
         let text = self.as_text()?;
         options
             .iter()
@@ -122,28 +120,28 @@ impl JsonInput<'_> {
 
 /// Rounds a non-integer to twelve significant digits, because availabilities differ far beyond the
 /// sixth decimal.
-fn number(value: impl Into<f64>) -> Answer {
+/*>>number_answer*/ fn number(value: impl Into<f64>) -> Answer {
     let value: f64 = value.into();
     let rounded = format!("{value:.11e}").parse().unwrap_or(value);
     if value == value.trunc() { Answer::Number(value) } else { Answer::Exact(rounded) }
 }
 
-fn millis(micros: f64) -> Answer {
+/*>>millis_answer_from_micros*/ fn millis(micros: f64) -> Answer {
     number(micros / 1e3)
 }
 
-fn time(at: Time) -> Answer {
+/*>>time_answer*/ fn time(at: Time) -> Answer {
     millis(at.0 as f64)
 }
 
-fn word(text: &str) -> Answer {
+/*>>text_answer*/ fn word(text: &str) -> Answer {
     Answer::Text(text.to_owned())
 }
 
-fn list<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> Answer) -> Answer {
+/*>>list_answer*/ fn list<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> Answer) -> Answer {
     Answer::List(items.into_iter().map(answer).collect())
 }
 
-fn record<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
+/*>>record_answer*/ fn record<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
     Ok(Answer::Record(fields.into()))
 }

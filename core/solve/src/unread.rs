@@ -125,6 +125,6 @@ fn fields<'a>(
     })
 }
 
-fn note(path: String) -> Note {
+/*>>unused_field_note*/ fn note(path: String) -> Note {
     Note::new(path, "has no effect, because this kind of exercise, or its policy, does not read it")
 }

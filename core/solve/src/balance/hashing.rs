@@ -51,7 +51,7 @@ pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem>
 }
 
 /// Returns the index of each key's server.
-fn picks(
+/*>>solve_key_picks*/ fn picks(
     case: &JsonInput,
     policy: &str,
     servers: &[&str],
@@ -142,7 +142,7 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
-fn permutations(
+/*>>read_offsets_and_skips*/ fn permutations(
     case: &JsonInput,
     rows: &JsonInput,
     slots: u64,
@@ -172,7 +172,8 @@ pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
 pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> {
     let names = texts(case, "nodes", 1, HOSTS_MAX)?;
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
-    check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
+    // Hashing one node with one key counts as ten steps.
+check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
     let nodes = named_nodes(&names, &vec![1; names.len()]);
     let mut harness = BalancerHarness::new("rendezvous");
     let pick = |key: &&str| {
@@ -197,7 +198,7 @@ fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
 }
 
 /// Reads `count` weights, which default to 1 if the field is absent.
-fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
+/*>>read_optional_weights*/ fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
     let Some(input) = case.optional("weights")? else { return Ok(vec![1; count]) };
     let weights = input.items()?;
     if weights.len() == count {
@@ -207,7 +208,7 @@ fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
     }
 }
 
-fn list<'a>(
+/*>>read_bounded_list*/ fn list<'a>(
     case: &JsonInput<'a>,
     key: &str,
     min: usize,
@@ -230,7 +231,7 @@ fn check_length<'a>(
     }
 }
 
-fn texts<'a>(
+/*>>read_bounded_texts*/ fn texts<'a>(
     case: &JsonInput<'a>,
     key: &str,
     min: usize,

@@ -18,7 +18,7 @@ const SLICES_MAX: u64 = 2_000_000;
 const SCAN_STEPS_MAX: u64 = 500_000_000;
 
 /// Rejects a case that would take too long to solve or would overflow simulated time.
-pub(super) fn check_bounds(
+/*>>check_size_limits*/ pub(super) fn check_bounds(
     case: &JsonInput,
     policy: &QueuePolicy,
     jobs: &[Job],
@@ -76,7 +76,7 @@ pub(super) fn check_bounds(
     }
 }
 
-/// Returns whether each decision of `policy` scans all waiting jobs.
+/// Returns whether each decision of `policy` scans all waiting jobs. `least_laxity` does too, but is left out because it has a separate limit.
 fn scans_queue(policy: &QueuePolicy) -> bool {
     match policy.key() {
         "priority" => !policy.keyed_values().duration("aging_interval").is_zero(),
@@ -87,7 +87,7 @@ fn scans_queue(policy: &QueuePolicy) -> bool {
 
 /// Returns the path of the parameter that sets the shortest slice of `policy`, and that slice (zero
 /// if there is none).
-fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
+/*>>shortest_quantum*/ fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
     let values = policy.keyed_values();
     match policy.key() {
         "round_robin" | "feedback" | "lottery" | "stride" => {
@@ -104,7 +104,7 @@ fn quantum(policy: &QueuePolicy) -> (&'static str, Duration) {
 }
 
 /// Returns the number of I/O operations of all jobs and their total duration.
-fn io(jobs: &[Job]) -> (u64, u64) {
+/*>>io_count_and_micros*/ fn io(jobs: &[Job]) -> (u64, u64) {
     let ios = jobs.iter().filter_map(|job| {
         job.io.map(|io| (job.length.0.saturating_sub(1) / io.every.0, io.length.0))
     });
@@ -137,7 +137,7 @@ fn check_draws(
 
 /// Limits the ticks and jobs of `least_laxity`, which scans its queue after every tick. Returns the
 /// number of ticks, or 0 for any other policy.
-pub(super) fn check_slices(
+/*>>check_least_laxity_ticks*/ pub(super) fn check_slices(
     case: &JsonInput,
     policy: &QueuePolicy,
     jobs: u64,

@@ -29,7 +29,7 @@ pub(super) struct Chart {
     /// The task of each start, in order.
     pub start_order: Vec<TaskId>,
     /// Each task's total time in I/O, and the end of its last I/O.
-    pub io: Vec<(Duration, Time)>,
+    /*>>io_total_and_end*/ pub io: Vec<(Duration, Time)>,
     pub kind: ChartKind,
     /// The level that each task runs on.
     level: Vec<i64>,
@@ -133,7 +133,8 @@ impl Sink for Chart {
                 self.stop(task, event.at, remaining)
             }
             EventKind::TaskBlocked { task, remaining, until, .. } => {
-                self.io[task.index()] = (self.io[task.index()].0 + until.since(event.at), until);
+                let (io_total, _) = self.io[task.index()];
+self.io[task.index()] = (io_total + until.since(event.at), until);
                 self.stop(task, event.at, remaining);
             }
             EventKind::TaskFinished { task, .. } => self.stop(task, event.at, Duration::ZERO),

@@ -26,7 +26,7 @@ pub(super) struct AnswerFormat {
     pub time_scale: f64,
 }
 
-pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: AnswerFormat) -> Answer {
+/*>>schedule_answer*/ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: AnswerFormat) -> Answer {
     let bars = chart.merged_bars();
     let mut first_and_last = vec![(Time::NEVER, Time::ZERO); jobs.len()];
     for bar in &bars {
@@ -37,12 +37,13 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
     let mut io = vec![0.0; jobs.len()];
     for (&job, &(time, until)) in order.iter().zip(&chart.io) {
         io[job] = time.as_secs_f64();
-        first_and_last[job].1 = first_and_last[job].1.max(until);
+        let (_, last) = &mut first_and_last[job];
+*last = (*last).max(until);
     }
     let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
     let spans = jobs.iter().zip(&first_and_last).zip(io);
     let metrics: Vec<_> =
-        spans.map(|((job, span), io)| metrics_of(job, ticks(span.0), ticks(span.1), io)).collect();
+        spans.map(|((job, &(first, last)), io)| metrics_of(job, ticks(first), ticks(last), io)).collect();
     let mean = |metric: fn(&JobMetrics) -> f64| {
         metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64
     };

@@ -19,7 +19,7 @@ use switchyard_base::order::Sort as _;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Source, TaskSpec};
 
-const RELEASED_ONCE: &str = "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
+/*>>RELEASED_ONCE_NOTE*/ const RELEASED_ONCE: &str = "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
                              under `tasks` with `period` and `wcet`, and set `params.horizon`";
 
 struct Task {
@@ -126,7 +126,7 @@ fn releases(tasks: &[Task], horizon: Time) -> Option<Vec<Job>> {
         .collect();
     let mut jobs = Vec::new();
     while let Some(Reverse((release, _, task, number))) =
-        upcoming.pop().filter(|next| next.0.0 < horizon)
+        upcoming.pop().filter(|Reverse((release, ..))| *release < horizon)
     {
         if jobs.len() == JOBS_MAX {
             return None;

@@ -38,7 +38,7 @@ impl Job {
     }
 }
 
-fn jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
+/*>>random_jobs*/ fn jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
     let mut jobs: Vec<_> = (0..rng.below(12) + 1)
         .map(|_| Job {
             arrival: rng.below(30),
@@ -53,7 +53,7 @@ fn jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
 }
 
 /// Returns the `(task, start, end)` intervals that the full simulator produces.
-fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
+/*>>simulator_intervals*/ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let task = |job: &Job| TaskSpec {
         weight: Some(job.weight),
         deadline: Some(job.deadline().since(Time(job.arrival))),
@@ -71,7 +71,7 @@ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)
 }
 
 /// Returns the `(task, start, end)` intervals that the single-worker model produces.
-fn model(policy: &str, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
+/*>>model_intervals*/ fn model(policy: &str, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let item = |(id, job): (usize, &Job)| Item {
         weight: job.weight,
         deadline: job.deadline(),
@@ -112,7 +112,7 @@ const POLICIES: &[&str] = &[
 ];
 
 /// Policies that are supported, or exact, only with early binding (queues at the workers).
-const EARLY: &[&str] = &[
+/*>>EARLY_BINDING_POLICIES*/ const EARLY: &[&str] = &[
     r#"{"least_laxity": {"tick": "1us"}}"#,
     r#"{"least_laxity": {"tick": "2us", "hysteresis": "3us"}}"#,
     r#"{"round_robin": {"quantum": "3us", "context_switch": "1us"}}"#,

@@ -14,7 +14,7 @@ use switchyard_scenario::Io;
 /// The maximum weight or number of tickets, as in scenarios. The minimum is 1.
 const SHARE_MAX: i64 = 1_000_000;
 
-/// The largest whole number that JSON holds exactly.
+/// The largest lottery draw: 2⁵³, up to which JSON numbers are exact.
 const DRAW_MAX: i64 = 1 << 53;
 
 /// Reads a policy whose parameters are written differently in exercises and scenarios. Returns
@@ -190,7 +190,7 @@ fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Probl
 }
 
 /// Reads a job's tickets or weight, if `policy` uses them.
-pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
+/*>>read_tickets_or_weight*/ pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
     let key = match policy.key() {
         "lottery" | "stride" => "tickets",
         "cfs" => "weight",
@@ -218,7 +218,7 @@ pub(super) fn read_io(
 }
 
 /// Returns how long a job occupies the processor. A lottery rounds up to whole quanta.
-pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
+/*>>processor_time*/ pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     match policy.key() {
         "lottery" => {
             let quantum = policy.keyed_values().duration("quantum").0;
@@ -228,9 +228,7 @@ pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
     }
 }
 
-/// Returns the factor by which simulated times exceed the case's times. Under processor sharing,
-/// jobs finish between clock ticks, increasingly so with more jobs, so the resolution is raised a
-/// thousandfold if the times still fit.
+/// Returns the factor by which simulated times exceed the case's times. Under processor sharing, finish times are not whole microseconds and the rounding error grows with the number of jobs, so all times are multiplied by 1,000 if they still fit.
 pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     const TIME_SCALE: u64 = 1_000;
     let last = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);

@@ -23,12 +23,10 @@ struct Users {
     demands: Vec<Vec<Fraction>>,
     weights: Vec<Fraction>,
     /// The increase in each user's dominant share per task.
-    steps: Vec<Fraction>,
+    /*>>dominant_share_per_task*/ steps: Vec<Fraction>,
 }
 
-/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks`
-/// from `capacity`, `demands` and `weights`. An unweighted case also gets the fluid allocations
-/// and, with two users, `schedule_in_paper_B_first`.
+/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks` from `capacity`, `demands` and `weights`. An unweighted case also gets `fluid_asset_fairness_tasks` and, with exactly two users, `fluid_ceei_tasks` and `schedule_in_paper_B_first`.
 ///
 /// The user with the smallest dominant share per weight starts its next task. A user whose next
 /// task does not fit drops out, and the others continue.
@@ -68,17 +66,17 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(Answer::Record(fields))
 }
 
-fn text(fraction: &Fraction) -> Answer {
+/*>>fraction_answer*/ fn text(fraction: &Fraction) -> Answer {
     Answer::Text(fraction.to_string())
 }
 
-fn order(picks: &[usize]) -> Answer {
+/*>>picks_answer*/ fn order(picks: &[usize]) -> Answer {
     Answer::List(picks.iter().map(|pick| Answer::Number(*pick as f64)).collect())
 }
 
 /// Formats a fluid allocation. `None`, which means overflow or an unbounded allocation, becomes
 /// `null`.
-fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
+/*>>fluid_allocation_answer*/ fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
     tasks.map_or(Answer::Null, |tasks| Answer::List(tasks.iter().map(text).collect()))
 }
 
@@ -122,7 +120,7 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
 impl Users {
     /// Runs progressive filling and returns the user of each started task. The lowest `rank` wins
     /// ties.
-    fn fill(&self, case: &JsonInput, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
+    /*>>progressive_filling*/ fn fill(&self, case: &JsonInput, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
         let overflow = || case.problem("the numbers of this case have too many digits together");
         let mut remaining = self.capacity.clone();
         let next = |user: usize, share: Fraction| Reverse((share, rank(user), user));
@@ -151,7 +149,7 @@ impl Users {
 
     /// Returns each user's fractional number of tasks under asset fairness: as many as fit while
     /// all users have the same sum of resource shares.
-    fn equal_assets(&self) -> Option<Vec<Fraction>> {
+    /*>>asset_fair_allocation*/ fn equal_assets(&self) -> Option<Vec<Fraction>> {
         let assets = self.demands.iter().map(|demand| {
             let shares = demand.iter().zip(&self.capacity).filter(|(demand, _)| !demand.is_zero());
             let mut shares =
@@ -181,7 +179,7 @@ impl Users {
     /// Returns the fractional task counts of two users that maximise their product. The maximum is
     /// either the optimum for a single resource, if that is feasible, or a corner where two
     /// resources are exhausted.
-    fn equal_incomes(&self) -> Option<Vec<Fraction>> {
+    /*>>competitive_equilibrium*/ fn equal_incomes(&self) -> Option<Vec<Fraction>> {
         let [a, b] = &self.demands[..] else { return None };
         // Each resource constrains the task counts `x` and `y` by `a * x + b * y <= c`.
         let lines: Vec<_> =

@@ -14,7 +14,7 @@ const CLIENTS_MAX: usize = 26;
 
 /// The constant that is divided by tickets to get a stride. Every stride below its square root
 /// results exactly from some integer number of tickets.
-const BIG: i64 = 4_000_000_000;
+/*>>STRIDE_NUMERATOR*/ const BIG: i64 = 4_000_000_000;
 const STRIDE_MAX: i64 = 60_000;
 
 /// The maximum number of scheduling decisions.

@@ -24,7 +24,7 @@ struct Queue {
 
 impl Queue {
     /// Returns the queue's share if it is independent of the other queues.
-    fn fixed(&self) -> Option<i64> {
+    /*>>fixed_share*/ fn fixed(&self) -> Option<i64> {
         if self.max == 0 {
             Some(0)
         } else if self.weight == 0.0 {
@@ -72,7 +72,7 @@ fn read(queue: &JsonInput) -> Result<Queue, Problem> {
     }
 }
 
-fn ratio(queues: &[&Queue], total: i64) -> f64 {
+/*>>find_share_per_weight*/ fn ratio(queues: &[&Queue], total: i64) -> f64 {
     let max_total = queues.iter().map(|queue| queue.max).fold(0, i64::saturating_add);
     let total = total.min(max_total);
     let used =

@@ -56,7 +56,7 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     Ok(expect_record(Answer::Number(f64::from(desired))))
 }
 
-fn read_measured(input: &JsonInput) -> Result<Measured, Problem> {
+/*>>read_pod_metrics*/ fn read_measured(input: &JsonInput) -> Result<Measured, Problem> {
     #[derive(Clone, Copy)]
     enum State {
         Ready,
@@ -87,7 +87,7 @@ fn read_measured(input: &JsonInput) -> Result<Measured, Problem> {
     Ok(Measured { request, usage })
 }
 
-fn count(case: &JsonInput, key: &str) -> Result<u32, Problem> {
+/*>>read_replica_count*/ fn count(case: &JsonInput, key: &str) -> Result<u32, Problem> {
     Ok(case.integer(key, 0, i64::from(i32::MAX))? as u32)
 }
 
@@ -95,7 +95,7 @@ fn target(case: &JsonInput) -> Result<u64, Problem> {
     Ok(case.integer("target", 1, AMOUNT_MAX)? as u64)
 }
 
-fn sum(case: &JsonInput) -> Result<u64, Problem> {
+/*>>sum_of_values*/ fn sum(case: &JsonInput) -> Result<u64, Problem> {
     let values = case.list("values")?;
     let values = values
         .iter()

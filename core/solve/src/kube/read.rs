@@ -20,7 +20,7 @@ pub(super) fn labels(input: &JsonInput) -> Result<Labels, Problem> {
 }
 
 /// Reads the field `labels`, which defaults to no labels.
-pub(super) fn labels_of(input: &JsonInput) -> Result<Labels, Problem> {
+/*>>labels_field*/ pub(super) fn labels_of(input: &JsonInput) -> Result<Labels, Problem> {
     input.optional("labels")?.map_or_else(|| Ok(Labels::new()), |input| labels(&input))
 }
 
@@ -110,7 +110,7 @@ fn weight(input: &JsonInput) -> Result<i32, Problem> {
 
 /// A pod's affinity terms. A term is required if it is marked as such or has no weight.
 #[derive(Default)]
-pub(super) struct Terms {
+/*>>PodAffinityTerms*/ pub(super) struct Terms {
     pub(super) affinity: Vec<PodTerm>,
     pub(super) anti_affinity: Vec<PodTerm>,
     pub(super) preferred_affinity: Vec<Weighted<PodTerm>>,
@@ -118,7 +118,7 @@ pub(super) struct Terms {
 }
 
 /// Reads a list of `{kind, weight, match, topology}`.
-pub(super) fn terms(input: &JsonInput) -> Result<Terms, Problem> {
+/*>>pod_affinity_terms*/ pub(super) fn terms(input: &JsonInput) -> Result<Terms, Problem> {
     let mut terms = Terms::default();
     for input in input.items()? {
         let (is_anti, is_required) = kind(&input)?;
@@ -148,7 +148,7 @@ pub(super) fn terms(input: &JsonInput) -> Result<Terms, Problem> {
 }
 
 /// Reads the node label that defines the topology domains.
-pub(super) fn topology(input: &JsonInput) -> Result<String, Problem> {
+/*>>topology_key*/ pub(super) fn topology(input: &JsonInput) -> Result<String, Problem> {
     let topology = input.field("topology", "the name of a label")?;
     match topology.as_text()? {
         "" => Err(topology.mismatch("the name of a label")),
@@ -157,7 +157,7 @@ pub(super) fn topology(input: &JsonInput) -> Result<String, Problem> {
 }
 
 /// Returns whether a term is an anti-affinity, and whether it is marked as required.
-fn kind(input: &JsonInput) -> Result<(bool, bool), Problem> {
+/*>>term_kind*/ fn kind(input: &JsonInput) -> Result<(bool, bool), Problem> {
     let kind = input.field("kind", "a text")?;
     let word = kind.as_text()?.to_lowercase();
     let contains_any = |words: &[&str]| words.iter().any(|part| word.contains(part));
@@ -169,8 +169,7 @@ fn kind(input: &JsonInput) -> Result<(bool, bool), Problem> {
     }
 }
 
-/// Reads the list `containers`, or else treats `input` as the requests of a single container. Empty
-/// requests give no container.
+/// Reads the list `containers`. Without that field, `input` holds the requests of a single container, or of none if it is empty.
 pub(super) fn containers(input: &JsonInput) -> Result<Vec<Container>, Problem> {
     let container = |requests| Container { requests, ..Container::default() };
     if let Some(containers) = input.optional("containers")? {
@@ -189,7 +188,7 @@ pub(super) fn quantities(input: &JsonInput) -> Result<Quantities, Problem> {
 }
 
 /// Reads a list of `[utilization, score]` points.
-pub(super) fn points(input: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
+/*>>shape_points*/ pub(super) fn points(input: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
     let point = |input: &JsonInput| match &input.items()?[..] {
         [x, y] => Ok((x.as_integer(-1_000_000, 1_000_000)?, y.as_integer(-1_000_000, 1_000_000)?)),
         _ => Err(input.mismatch("[utilization, score]")),

@@ -89,7 +89,7 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
 }
 
 /// Reads `[low, high]`, where null means unbounded.
-fn pair(input: &JsonInput) -> Result<(f64, f64), Problem> {
+/*>>read_interval*/ fn pair(input: &JsonInput) -> Result<(f64, f64), Problem> {
     let ends = input.items()?;
     let [low, high] = &ends[..] else { return Err(input.mismatch("[low, high]")) };
     let end = |end: &JsonInput, unbounded: f64| {

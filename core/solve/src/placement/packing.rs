@@ -112,7 +112,7 @@ fn heuristics(
     Answer::Record(rules.iter().map(|rule| (rule.0, needed(rule))).collect())
 }
 
-fn too_large(item: &JsonInput) -> Problem {
+/*>>item_too_large_error*/ fn too_large(item: &JsonInput) -> Problem {
     item.problem("this item is larger than a bin")
 }
 

@@ -51,7 +51,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     ]))
 }
 
-fn parts<'a>(
+/*>>read_machine_and_time*/ fn parts<'a>(
     operation: &JsonInput<'a>,
     machines: usize,
 ) -> Result<(usize, JsonInput<'a>), Problem> {

@@ -20,7 +20,7 @@ const ROLES: [(&str, Role); 3] =
 const INSTANCES_MAX: u64 = 10_000;
 
 /// The context needed to parse a case.
-struct Case {
+/*>>CaseReader*/ struct Case {
     servers: ServerNumbers,
     /// The highest instance number that the case may use.
     max_instance: u64,
@@ -84,7 +84,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
 }
 
 impl Case {
-    fn instances<'a>(
+    /*>>read_instances*/ fn instances<'a>(
         &self,
         input: &JsonInput<'a>,
         key: &str,
@@ -99,14 +99,14 @@ impl Case {
         input.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
 
-    fn accepted(&self, input: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
+    /*>>read_accepted*/ fn accepted(&self, input: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
         let read_proposal = |(index, fields): (Index, JsonInput)| {
             Ok((index, self.servers.ballot(&fields, "ballot")?, entry(fields.text("value")?)))
         };
         self.instances(input, "accepted")?.into_iter().map(read_proposal).collect()
     }
 
-    fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
+    /*>>read_message*/ fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
         let instance = || {
             event.integer("instance", 1, self.max_instance as i64).map(|index| Index(index as u64))
@@ -138,7 +138,7 @@ impl Case {
         })
     }
 
-    fn proposals<'a>(
+    /*>>proposals_json*/ fn proposals<'a>(
         &self,
         accepted: impl Iterator<Item = (Index, Ballot, &'a Entry<String>)>,
     ) -> Value {

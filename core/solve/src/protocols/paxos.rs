@@ -47,7 +47,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     ))
 }
 
-fn accepted<'a>(
+/*>>read_accepted*/ fn accepted<'a>(
     servers: &ServerNumbers,
     input: &JsonInput<'a>,
 ) -> ReadResult<Option<(Ballot, &'a str)>> {
@@ -56,7 +56,7 @@ fn accepted<'a>(
     })
 }
 
-fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
+/*>>read_message*/ fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
     let ballot = servers.ballot(event, "ballot");
     Ok(match event.text("type")? {
         "Prepare" => Synod::Prepare { ballot: ballot? },
@@ -69,7 +69,7 @@ fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Syn
     })
 }
 
-pub(super) fn proposal(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>) -> Value {
+/*>>proposal_json*/ pub(super) fn proposal(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>) -> Value {
     accepted.map_or(
         Value::Null,
         |(ballot, value)| json!({"ballot": servers.ballot_json(ballot), "value": value}),

@@ -1,9 +1,7 @@
 //! The exercises `primary_backup/vectors` (one server handles events) and `primary_backup/lease`
 //! (lease overlap under clock drift).
 //!
-//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry
-//! timers and fires them as `now` advances. One millisecond of a case is one tick of a
-//! [`Duration`].
+//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry timers and fires them as `now` advances. One millisecond of a case is represented by one microsecond of a [`Duration`].
 
 use super::{
     Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands,
@@ -41,7 +39,7 @@ struct Host {
     server: Server<PrimaryBackup<String, ()>>,
     now: u64,
     /// The expiry time of each timer, past or future.
-    due: BTreeMap<Timer, u64>,
+    /*>>timer_expiries*/ due: BTreeMap<Timer, u64>,
     /// Ping sequence numbers, keyed by send time.
     pings: BTreeMap<u64, u64>,
     /// The log indices of writes that await a response.
@@ -56,10 +54,11 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         responses = host.responses();
     }
     let Host { servers, server, due, .. } = &host;
-    let Durable { view, synced_view, .. } = server.boot.storage.0;
+    let (Durable { view, synced_view, .. }, _) = server.boot.storage;
     let id = server.boot.id;
     let sends = server.sent_json(servers, |message| host.message_json(message));
     let mut output = json!({"view": host.view_json(view), "sends": sends, "responds": responses});
+    // Server 0 is the view service.
     let (role, lease) = if servers.number(id) == 0 {
         let last_ping = |id| {
             Some((
@@ -84,7 +83,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     Ok(answer(&output))
 }
 
-fn view(servers: &ServerNumbers, input: &JsonInput) -> ReadResult<View> {
+/*>>read_view*/ fn view(servers: &ServerNumbers, input: &JsonInput) -> ReadResult<View> {
     input.field_or("view", View::default(), |view| {
         let primary = Some(servers.read_id_field(view, "primary")?);
         let backups = servers.read_replica_set(view, "backups")?;
@@ -236,7 +235,7 @@ impl Host {
         responses
     }
 
-    fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
+    /*>>read_message*/ fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let number = event.count("view").map(Term);
         Ok(match event.text("type")? {
             "Ping" => Message::Ping { view: number?, ping: event.count("sent")? },

@@ -33,7 +33,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
         self.servers[id.index()].replica.status()
     }
 
-    pub fn act(&mut self, id: ReplicaId, step: impl FnOnce(&mut Server<P>)) {
+    /*>>step_server*/ pub fn act(&mut self, id: ReplicaId, step: impl FnOnce(&mut Server<P>)) {
         let server = &mut self.servers[id.index()];
         step(server);
         self.messages.extend(server.sent_messages().map(|(to, message)| (id, to, message.clone())));
@@ -53,9 +53,8 @@ impl<P: Protocol<Command = String>> Cluster<P> {
         }
     }
 
-    /// Campaigns until server `id` leads, or fails although no participant had a later term.
-    /// Returns whether it leads.
-    fn lead(&mut self, id: ReplicaId, participants: ReplicaSet, resign: Resign<P>) -> bool {
+    /// Makes server `id` campaign, and returns whether it becomes the leader. A failed campaign is repeated if a participant had a later term and the server's own term has advanced.
+    /*>>try_elect*/ fn lead(&mut self, id: ReplicaId, participants: ReplicaSet, resign: Resign<P>) -> bool {
         loop {
             let before = self.status(id);
             let is_behind = participants.iter().any(|other| self.status(other).term > before.term);

@@ -33,14 +33,16 @@ impl Clients {
         }
         let session = SessionId(index as u32);
         let serial = request as u32 + 1;
-        let previous_serial = self.latest[index].1;
+        let (_, latest_serial) = &mut self.latest[index];
+let previous_serial = *latest_serial;
         self.executed.open(session);
-        self.latest[index].1 = previous_serial.max(serial);
+        *latest_serial = previous_serial.max(serial);
         (Stamp { session, serial, unanswered: serial }, serial > previous_serial)
     }
 
     fn reply(&self, stamp: Stamp) -> Value {
-        json!({"type": "Reply", "client": self.latest[stamp.session.0 as usize].0, "request": stamp.serial - 1})
+        let (client, _) = &self.latest[stamp.session.0 as usize];
+json!({"type": "Reply", "client": client, "request": stamp.serial - 1})
     }
 }
 
@@ -129,7 +131,7 @@ fn step(
     Ok(responses)
 }
 
-fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
+/*>>read_message*/ fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
     let view = event.count("view");
     let op = event.index("opNumber");
     let nonce = event.count("nonce");

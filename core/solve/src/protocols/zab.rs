@@ -115,7 +115,7 @@ fn zxid(input: &JsonInput) -> ReadResult<Zxid> {
     Ok(Zxid { epoch: Term(epoch.as_count()?), counter: counter.as_count()? })
 }
 
-fn pair(zxid: Zxid) -> Value {
+/*>>zxid_json*/ fn pair(zxid: Zxid) -> Value {
     json!([zxid.epoch.0, zxid.counter])
 }
 
@@ -127,7 +127,7 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
     entries.map(|entry| command(entry).parse().unwrap_or_default()).collect()
 }
 
-fn history(input: &JsonInput) -> ReadResult<History<String, ()>> {
+/*>>read_history*/ fn history(input: &JsonInput) -> ReadResult<History<String, ()>> {
     let ids = input
         .field_or("history", Vec::new(), JsonInput::items)?
         .iter()
@@ -137,7 +137,7 @@ fn history(input: &JsonInput) -> ReadResult<History<String, ()>> {
     Ok(History { log: suffix(Index::ZERO, ids.into_iter().map(transaction).collect()), last })
 }
 
-fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
+/*>>read_message*/ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
     let epoch = event.count("epoch").map(Term);
     let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
     Ok(match event.text("type")? {

@@ -7,7 +7,7 @@ use super::{Class, ServiceOrder};
 use crate::answer::{Answer, numbers};
 
 /// Returns the metrics of M/M/1. The time in the system is exponential with mean W = 1 / (μ − λ).
-pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
+/*>>mm1_metrics*/ pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
     let load = arrival_rate / service_rate;
     let time = 1.0 / (service_rate - arrival_rate);
     let wait = load * time;
@@ -27,7 +27,7 @@ pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
 
 /// Returns the metrics of M/M/c: Erlang B by recursion over the servers, Erlang C = B / (1 − ρ(1 −
 /// B)), and Wq = C / (cμ − λ).
-pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
+/*>>mmc_metrics*/ pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
     let offered = arrival_rate / service_rate;
     let load = offered / servers as f64;
     let blocking = (1..=servers).fold(1.0, |b, k| offered * b / (k as f64 + offered * b));
@@ -47,7 +47,7 @@ pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -
 
 /// Returns the metrics of M/M/1/K. The probabilities of states 0..=K have the ratio 1 : ρ : ρ² ...,
 /// and are summed from the largest to avoid overflow.
-pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> Answer {
+/*>>mm1k_metrics*/ pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> Answer {
     let load = arrival_rate / service_rate;
     let ratio = load.min(1.0 / load);
     let mut weight = 1.0;
@@ -69,12 +69,12 @@ pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> An
 }
 
 /// Returns the metrics of M/M/∞. The number of busy servers is Poisson with mean λ/μ.
-pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
+/*>>mm_infinity_metrics*/ pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
     let load = arrival_rate / service_rate;
     numbers([("L", load), ("W", 1.0 / service_rate), ("P0", libm::exp(-load))])
 }
 
-pub(super) fn general(
+/*>>mg1_metrics*/ pub(super) fn general(
     arrival_rate: f64,
     service: &ServiceDistribution,
     order: ServiceOrder,
@@ -118,7 +118,7 @@ pub(super) fn general(
 /// t² f(t) dt + x² (1 − F(x))) / 2(1 − ρ(x))² and then takes ∫₀ˣ dt / (1 − ρ(t)). The mean of the
 /// latter over all sizes is ∫ (1 − F(t)) / (1 − ρ(t)) dt. Jobs of equal size are served first come,
 /// first served.
-fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
+/*>>srpt_mean_time*/ fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
     if let ServiceDistribution::Deterministic { mean } = *service {
         return mean + arrival_rate * mean * mean / (2.0 * (1.0 - arrival_rate * mean));
     }
@@ -134,7 +134,7 @@ fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
 
 /// Returns the mean time in the system under shortest job first. A job of size x waits λ E[S²] /
 /// 2(1 − ρ(x))² (Phipps 1956).
-fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
+/*>>sjf_mean_time*/ fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
     let second_moment = service.second_moment()?;
     if let ServiceDistribution::Deterministic { mean } = *service {
         return Ok(mean + arrival_rate * second_moment / (2.0 * (1.0 - arrival_rate * mean)));
@@ -150,7 +150,7 @@ fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64,
 /// higher ones, and s' that of the higher ones alone. Without preemption, Wq = Σ λE[S²]/2 / ((1 −
 /// s')(1 − s)), summed over all classes. With preemption, the sum covers the class and the higher
 /// ones, and the service itself takes E[S] / (1 − s').
-pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result<Answer, String> {
+/*>>priority_metrics*/ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result<Answer, String> {
     let mut residual = Vec::new();
     for class in classes {
         residual.push(class.arrival_rate * class.service.second_moment()? / 2.0);
@@ -172,19 +172,19 @@ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result
 
 /// Builds the answer from each class's `(W, Wq)`: the load, named fields for the highest and lowest
 /// class, and lists for all classes.
-pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
-    let highest = times[0];
-    let lowest = times[times.len() - 1];
+/*>>per_class_answer*/ pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
+    let (high_time, high_wait) = times[0];
+    let (low_time, low_wait) = times[times.len() - 1];
     let list = |metric: fn(&(f64, f64)) -> f64| {
         Answer::List(times.iter().map(|times| Answer::Number(metric(times))).collect())
     };
     Answer::Record(vec![
         ("rho", Answer::Number(load)),
-        ("W_high", Answer::Number(highest.0)),
-        ("W_low", Answer::Number(lowest.0)),
-        ("Wq_high", Answer::Number(highest.1)),
-        ("Wq_low", Answer::Number(lowest.1)),
-        ("W", list(|times| times.0)),
-        ("Wq", list(|times| times.1)),
+        ("W_high", Answer::Number(high_time)),
+        ("W_low", Answer::Number(low_time)),
+        ("Wq_high", Answer::Number(high_wait)),
+        ("Wq_low", Answer::Number(low_wait)),
+        ("W", list(|&(time, _)| time)),
+        ("Wq", list(|&(_, wait)| wait)),
     ])
 }

@@ -298,9 +298,8 @@ impl ServiceDistribution {
         }
     }
 
-    /// Returns the spread of the sizes around their mean on a natural logarithmic scale, or 1 if
-    /// they spread down to 0.
-    fn width(&self) -> f64 {
+    /// Returns the spread of the integration points on a natural logarithmic scale: below 1 for a narrow lognormal or Erlang distribution, and otherwise 1.
+    /*>>log_spread*/ fn width(&self) -> f64 {
         match *self {
             Self::Lognormal { sigma, .. } => sigma.min(1.0),
             Self::Erlang { phases, .. } => 1.0 / (phases as f64).sqrt(),
@@ -373,7 +372,7 @@ fn normal_cdf(z: f64) -> f64 {
 }
 
 /// Returns the probability that a Poisson variable with this `mean` equals `count`.
-fn poisson(mean: f64, count: i64) -> f64 {
+/*>>poisson_pmf*/ fn poisson(mean: f64, count: i64) -> f64 {
     if mean <= 0.0 {
         return if count == 0 { 1.0 } else { 0.0 };
     }

@@ -96,7 +96,7 @@ fn read_seed(input: &JsonInput) -> Result<u64, Problem> {
     seed.ok_or_else(|| input.mismatch("a whole number from 0 up, at most 64 bits"))
 }
 
-struct Plan {
+/*>>SimulationPlan*/ struct Plan {
     samples: u64,
     seed: u64,
 }
@@ -218,7 +218,7 @@ impl Plan {
     }
 }
 
-fn queue(policy: &str) -> QueuePolicy {
+/*>>queue_policy*/ fn queue(policy: &str) -> QueuePolicy {
     let new = |key| QueuePolicy::new(key).expect("the table has it");
     match policy {
         "priority_preemptive" => new("priority").with("preemptive", Value::Flag(true)),
@@ -236,7 +236,7 @@ struct Job {
 }
 
 impl Job {
-    fn time(&self) -> f64 {
+    /*>>time_in_system*/ fn time(&self) -> f64 {
         self.end.since(self.arrival).as_secs_f64()
     }
 
@@ -249,6 +249,7 @@ impl Job {
 /// unit.
 struct Meter {
     jobs: Vec<Job>,
+    /// The simulated seconds per time unit of the case.
     scale: f64,
     servers: u16,
 }
@@ -281,11 +282,11 @@ impl Meter {
         self.jobs.iter().map(metric).sum::<f64>() / self.jobs.len() as f64
     }
 
-    fn time(&self) -> f64 {
+    /*>>mean_time_in_system*/ fn time(&self) -> f64 {
         self.mean(Job::time) / self.scale
     }
 
-    fn wait(&self) -> f64 {
+    /*>>mean_wait*/ fn wait(&self) -> f64 {
         self.mean(Job::wait) / self.scale
     }
 
@@ -296,7 +297,7 @@ impl Meter {
     }
 
     /// Returns the number of arrivals per time unit, between the first and the last arrival.
-    fn rate(&self) -> f64 {
+    /*>>arrival_rate*/ fn rate(&self) -> f64 {
         let first = self.jobs[0];
         let last = self.jobs[self.jobs.len() - 1];
         (self.jobs.len() - 1) as f64 / last.arrival.since(first.arrival).as_secs_f64().max(1e-6)

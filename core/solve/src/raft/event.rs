@@ -52,7 +52,8 @@ impl RaftHarness {
             "HeartbeatRoundAck" => {
                 let from = sender(event)?;
                 let round = self.rounds[from.index()];
-                let outcome = Appended::Accepted { match_index: self.peer(from).1 };
+                let (_, match_index) = self.peer(from);
+let outcome = Appended::Accepted { match_index };
                 self.on_message(
                     from,
                     Message::AppendEntriesReply { term: self.current_term(), round, outcome },
@@ -78,13 +79,13 @@ impl RaftHarness {
     }
 
     /// Returns the server's `next_index` and `match_index` for a peer.
-    fn peer(&self, id: ReplicaId) -> (Index, Index) {
+    /*>>next_and_match_index*/ fn peer(&self, id: ReplicaId) -> (Index, Index) {
         let peers = self.server.view().peers;
         let peer = peers.iter().find(|peer| peer.id == id);
         peer.map_or((Index(1), Index::ZERO), |peer| (peer.next_index, peer.match_index))
     }
 
-    fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
+    /*>>read_message*/ fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
         let term_of = |key: &str| event.field(key, "a term").and_then(|input| read_term(&input));
         let index_of =
             |key: &str| event.field(key, "an index").and_then(|input| read_index(&input));
@@ -163,7 +164,7 @@ impl RaftHarness {
 
     /// Reads the outcome of an `AppendEntriesReply`. A reply without an index refers to the last
     /// append.
-    fn outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
+    /*>>read_append_outcome*/ fn outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
         let (next, _) = self.peer(from);
         let sent = next.previous();
         if event.field("success", "true or false")?.as_flag()? {
@@ -179,23 +180,23 @@ impl RaftHarness {
     /// Reads a rejection's hint about where the logs may agree. Implementations name this field in
     /// many ways. It is an index or an object with one, and the term may be in a sibling field. A
     /// hint without a term rules out no entry up to its index.
-    fn hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
+    /*>>read_rejection_hint*/ fn hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
         let mut fields = event.fields()?;
         fields.retain(|(_, input)| !input.value().is_null());
         let normalise = |name: &str| name.to_lowercase().replace('_', "");
         let is_term =
             |name: &str| name.ends_with("term") && !matches!(name, "term" | "prevlogterm");
         // The first index that the follower lacks is one after the last that it may share.
-        let is_after =
+        let names_first_missing =
             |name: &str| ["conflict", "next", "firstindex"].iter().any(|word| name.contains(word));
-        let is_last = |name: &str| {
+        let names_last_shared = |name: &str| {
             ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word))
         };
         let find =
             |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
         let explicit_hint = find(&|name| name.contains("hint") && !is_term(name));
         let Some((name, hint)) = explicit_hint
-            .or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
+            .or_else(|| find(&|name| (names_first_missing(name) || names_last_shared(name)) && !is_term(name)))
         else {
             return Ok(None);
         };
@@ -207,7 +208,7 @@ impl RaftHarness {
         } else {
             (read_index(hint)?, find(&is_term).map(|(_, input)| read_term(input)))
         };
-        let hint_index = Index(hint_index.0.saturating_sub(is_after(&normalise(name)).into()));
+        let hint_index = Index(hint_index.0.saturating_sub(names_first_missing(&normalise(name)).into()));
         Ok(Some((hint_index, hint_term.transpose()?.unwrap_or(self.current_term()))))
     }
 

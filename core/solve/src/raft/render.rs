@@ -97,15 +97,15 @@ fn message(message: &Message) -> Fields {
         Message::InstallSnapshot {
             last_included_index,
             last_included_term,
-            membership,
-            offset,
+            membership: (_, membership),
+offset,
             state,
             ..
         } => vec![
             ("type", text("InstallSnapshot")),
             ("lastIncludedIndex", number(last_included_index.0)),
             ("lastIncludedTerm", number(last_included_term.0)),
-            ("members", members(membership.1.voters)),
+            ("members", members(membership.voters)),
             ("offset", number(*offset)),
             ("done", flag(state.is_some())),
         ],

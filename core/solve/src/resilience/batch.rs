@@ -66,6 +66,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
     let mut names = Vec::new();
     let mut running = Vec::new();
     for input in case.short_list("running")? {
+        // Each row is `[name, queue, size, priority, admission time]`.
         let row = input.as_row(5)?;
         names.push(row[0].as_text()?);
         let priority = row[3].as_priority()?;
@@ -79,13 +80,13 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
         priority: incoming.read_or("priority", JsonInput::as_priority, 0)?,
         admitted: 0,
     };
-    let preempts = |key, options: usize| {
+    let read_preemption_rule = |key, option_count: usize| {
         let Some(input) = case.optional(key)? else { return Ok(Preempts::Never) };
-        let index = input.as_one_of(&["Never", "LowerPriority", "Any"][..options])?;
+        let index = input.as_one_of(&["Never", "LowerPriority", "Any"][..option_count])?;
         Ok([Preempts::Never, Preempts::LowerPriority, Preempts::Any][index])
     };
-    let reclaim = preempts("reclaimWithinCohort", 3)?;
-    let within = preempts("withinClusterQueue", 2)?;
+    let reclaim = read_preemption_rule("reclaimWithinCohort", 3)?;
+    let within = read_preemption_rule("withinClusterQueue", 2)?;
     let victims = Cohort { quotas: &quotas, running: &running, reclaim, within }.admit(&newcomer);
     let outcome = victims
         .as_ref()
@@ -98,7 +99,7 @@ pub(crate) fn reclaim(case: &JsonInput) -> SolveResult {
 /// Applies LATE speculative execution to `running`, with `nowS`, `copies`, `copiesMax`, `slowRate`,
 /// `askerSlow`, `minimumAgeS` and `copied`. The outputs are each task's remaining time `leftS`
 /// (null without progress) and the task to `copy`.
-pub(crate) fn late(case: &JsonInput) -> SolveResult {
+/*>>late_speculation*/ pub(crate) fn late(case: &JsonInput) -> SolveResult {
     let now = case.read("nowS", JsonInput::as_amount)?;
     let rule = Late {
         slow_rate: case.read("slowRate", JsonInput::as_amount)?,
@@ -113,6 +114,7 @@ pub(crate) fn late(case: &JsonInput) -> SolveResult {
     let fields = case.field("running", "an object")?.fields_by_id()?;
     let mut tasks = Vec::new();
     for (name, input) in &fields {
+        // Each row is `[start time, progress]`.
         let row = input.as_row(2)?;
         let age = now - row[0].as_within(0.0, now)?;
         let progress = row[1].as_share()?;

@@ -24,7 +24,7 @@ pub(crate) fn phi(case: &JsonInput) -> SolveResult {
     record([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
 }
 
-pub(crate) fn script(case: &JsonInput) -> SolveResult {
+/*>>phi_accrual_script*/ pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
     let mut monitor = Accrual::new(
@@ -38,6 +38,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let mut clock = Time::ZERO;
     let mut values = Vec::new();
     for op in case.list("ops")? {
+        // Each row is `[time, operation]`.
         let op = op.as_row(2)?;
         let now = op[0].advance_clock(&mut clock)?;
         match op[1].as_one_of(&["heartbeat", "phi", "available"])? {
@@ -63,6 +64,7 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
     let mut suspected = Vec::new();
     let mut suspected_from = f64::MAX;
     let deadlines = case.map_list("heartbeats", |heartbeat| {
+        // Each row is `[sequence number, arrival time]`.
         let row = heartbeat.as_row(2)?;
         let sent = Time(
             row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0,
@@ -93,7 +95,7 @@ pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
 
 const STATUSES: [&str; 3] = ["alive", "suspect", "confirm"];
 
-fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
+/*>>read_member_state*/ fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
     let status = [Status::Alive, Status::Suspect, Status::Confirm][status.as_one_of(&STATUSES)?];
     Ok(Belief { generation: 0, incarnation: incarnation.as_quantity()?, status })
 }
@@ -110,6 +112,7 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
         members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
     }
     for message in case.list("messages")? {
+        // Each row is `[status, member, incarnation]`.
         let row = message.as_row(3)?;
         let subject = row[1].as_text()?;
         let rumour = belief(&row[0], &row[2])?;
@@ -148,6 +151,7 @@ pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
     let mut table = BTreeMap::<String, Row>::new();
     let mut polls = Vec::new();
     for event in case.list("events")? {
+        // Each row is `[time, "look"]` or `[time, heartbeat counters by member]`.
         let event = event.as_row(2)?;
         let now = event[0].advance_clock(&mut clock)?;
         if event[1].value() == "look" {

@@ -28,7 +28,7 @@ pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
 }
 
 /// Solves a closed network by exact mean value analysis (Reiser and Lavenberg 1980).
-pub(crate) fn closed(case: &JsonInput) -> SolveResult {
+/*>>closed_network*/ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
     let stations = case.map_list("stations", |station| {
         Ok((
             station.read("demand", JsonInput::as_amount)?,
@@ -39,6 +39,7 @@ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
     let mut queues = vec![0.0; stations.len()];
     let mut response = 0.0;
     let mut throughput = 0.0;
+    // The limit on `clients` keeps clients times stations at or below 100 million.
     for clients in 1..=case.integer(
         "clients",
         1,
@@ -65,7 +66,7 @@ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
     ])
 }
 
-fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
+/*>>read_markov_chain*/ fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
     Ok(Chain {
         needed: case.integer("needed", 1, COUNT_MAX.into())? as u32,
         spares: case.read("spares", JsonInput::as_quantity)?,
@@ -77,7 +78,7 @@ fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Proble
     })
 }
 
-pub(crate) fn repair(case: &JsonInput) -> SolveResult {
+/*>>availability_with_repair*/ pub(crate) fn repair(case: &JsonInput) -> SolveResult {
     let chain = Chain {
         spare_failure: case.read("spareFailureRate", JsonInput::as_amount)?,
         ..chain(case, ["failureRate", "repairRate"])?

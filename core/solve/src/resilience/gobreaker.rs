@@ -106,6 +106,7 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
             .iter()
             .position(|candidate| *candidate == word)
     };
+    // The first two words mean a failure, and the others a success.
     let outcomes: Vec<_> = words().filter_map(outcome).map(|index| index >= 2).take(100).collect();
     let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
     (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;

@@ -21,7 +21,7 @@ pub(super) fn try_send(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
     permitted
 }
 
-pub(crate) fn budget(case: &JsonInput) -> SolveResult {
+/*>>retry_budget*/ pub(crate) fn budget(case: &JsonInput) -> SolveResult {
     [finagle, grpc, envoy]
         [case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
 }
@@ -37,6 +37,7 @@ fn finagle(case: &JsonInput) -> SolveResult {
     let mut granted = Vec::new();
     let mut calls_left = i64::from(CALLS_MAX);
     for op in case.list("ops")? {
+        // Each row is `[time, operation, number of calls]`.
         let op = op.as_row(3)?;
         let now = op[0].advance_clock(&mut clock)?;
         let retry = op[1].as_one_of(&["request", "retry"])? == 1;
@@ -97,6 +98,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
             .build();
     let mut clock = Time::ZERO;
     let calls = case.map_list("calls", |call| {
+        // Each row is `[start time, outcome]`, optionally followed by the latency.
         let call = call.as_row(2)?;
         Ok((
             call[0].advance_clock(&mut clock)?,
@@ -106,7 +108,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     })?;
     // Events are (time, is_start, call index), so ends sort before starts at the same time.
     let mut events: BTreeSet<_> =
-        calls.iter().enumerate().map(|(index, call)| (call.0, true, index)).gather();
+        calls.iter().enumerate().map(|(index, &(start, ..))| (start, true, index)).gather();
     let mut permitted = Vec::new();
     let mut changes = Vec::new();
     let mut state = Circuit::Closed;
@@ -126,7 +128,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     record([("permitted", list(permitted, Answer::Flag)), ("changes", list(changes, Answer::List))])
 }
 
-pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
+/*>>concurrency_limit*/ pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
     let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
     let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
         let mut gate = read_mapped_policy::<Guard>("aimd", Some(case), names)?.build();

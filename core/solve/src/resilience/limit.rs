@@ -8,7 +8,7 @@ use switchyard_policies::admit::{
     Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket,
 };
 
-fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
+/*>>read_ordered_times*/ fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
     let mut clock = Time::ZERO;
     case.map_list(key, |time| time.advance_clock(&mut clock))
 }
@@ -20,6 +20,7 @@ pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
     );
     let mut clock = Time::ZERO;
     let taken = case.map_list("arrivals", |arrival| {
+        // Each arrival is a time, or `[time, cost in tokens]`.
         let row =
             if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
         Ok(bucket.take(

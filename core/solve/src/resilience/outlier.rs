@@ -23,6 +23,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
         ));
     }
     let signals = case.map_list("answers", |answer| {
+        // Each row is `[time, host, outcome]`.
         let row = answer.as_row(3)?;
         let node = NodeId(row[1].as_integer(0, hosts - 1)? as u16);
         let ok = row[2].as_one_of(&["ok", "5xx"])? == 0;
@@ -43,6 +44,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
+    // As in Envoy, `stdevFactor` counts thousandths of a standard deviation.
     let deviations =
         case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
     let policy = read_mapped_policy::<Heal>(
@@ -52,6 +54,7 @@ pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
     )?
     .with("deviations", Value::Real(deviations));
     let counts = case.map_list("hosts", |host| {
+        // Convert `[requests, successes]` to requests and errors.
         let row = host.as_row(2)?;
         let requests = row[0].as_integer(0, u32::MAX.into())?;
         Ok((requests as u32, (requests - row[1].as_integer(0, requests)?) as u32))

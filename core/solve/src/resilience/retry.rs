@@ -26,7 +26,9 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         Some(case),
         "!attempts:attempts !baseMs:base capMs:cap factor:factor",
     )?;
-    if kind > 0 && case.optional("capMs")?.is_none() {
+    let is_fixed = kind == 0;
+let has_jitter = kind >= 2;
+if !is_fixed && case.optional("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
     let schedule = policy.build();
@@ -54,7 +56,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
                 ("gaveUpMs", millis(now)),
             ]);
         };
-        if kind >= 2 && retries >= draws.len() {
+        if has_jitter && retries >= draws.len() {
             return Err(case.problem_at("draws", "expected one for each retry"));
         }
         delays.push(delay);
@@ -82,9 +84,10 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
     let mut next = Some(Time::ZERO);
     let mut failed_at = None;
     let winner = loop {
-        let first_end = in_flight.first().map_or(Time::NEVER, |copy: &(Time, bool, usize)| copy.0);
+        let first_end = in_flight.first().map_or(Time::NEVER, |&(end, ..): &(Time, bool, usize)| end);
         if let Some(now) = failed_at.take().or(next.filter(|next| *next < first_end)) {
-            in_flight.insert((now + copies[sent.len()].0, copies[sent.len()].1, sent.len()));
+            let (latency, fails) = copies[sent.len()];
+in_flight.insert((now + latency, fails, sent.len()));
             sent.push(now);
             next = schedule.hedge.filter(|_| sent.len() < copies.len()).map(|delay| now + delay);
             continue;
@@ -101,7 +104,8 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
     let losers = (0..sent.len()).filter(|copy| winner.is_none_or(|(_, _, index)| index != *copy));
     let wasted: Duration = losers
         .map(|copy| {
-            copies[copy].0.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))
+            let (latency, _) = copies[copy];
+latency.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))
         })
         .sum();
     record([
@@ -150,7 +154,7 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
 
 /// Builds the chain's scenario. Each hop has one worker, which is paused until the hop's queueing
 /// time has passed.
-fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
+/*>>call_chain_scenario*/ fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
     let client = Client {
         propagate: case.field("propagated", "true or false")?.as_flag()?,
         ..Client::default()
@@ -160,6 +164,7 @@ fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
     let hops = case.field("hops", "a list")?.as_row(1)?;
     let mut now = Time::ZERO;
     for (index, hop) in hops.iter().enumerate() {
+        // Each row is `[queueing time, work]`.
         let hop = hop.as_row(2)?;
         let name = format!("w{}", index + 1);
         let begins = now + hop[0].as_millis()?;

@@ -9,7 +9,7 @@ use switchyard_policies::scale::expander::{Expander, Offer, Packing, Size};
 use switchyard_policies::scale::unneeded::{self, Rule, Unneeded};
 use switchyard_policies::scale::vertical;
 
-/// The maximum length of a list in a case, and the maximum number of pods.
+/// The maximum number of recommendations, gangs, running workloads or pods in a case.
 const LIST_MAX: usize = 10_000;
 
 impl JsonInput<'_> {
@@ -26,7 +26,7 @@ impl JsonInput<'_> {
     }
 
     /// Reads the list `key`, with at most `LIST_MAX` entries so that solving stays fast.
-    pub(super) fn short_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
+    /*>>bounded_list*/ pub(super) fn short_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
         Some(self.list(key)?)
             .filter(|list| list.len() <= LIST_MAX)
             .ok_or_else(|| self.problem_at(key, format!("expected at most {LIST_MAX} entries")))
@@ -62,6 +62,7 @@ fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behav
     behavior.select = [Select::Max, Select::Min, Select::Disabled][select];
     if let Some(policies) = input.optional("policies")? {
         behavior.policies = input.map_list("policies", |policy| {
+            // Each row is `[kind, value, period in seconds]`.
             let row = policy.as_row(3)?;
             let kind =
                 [PolicyKind::Pods, PolicyKind::Percent][row[0].as_one_of(&["pods", "percent"])?];
@@ -157,6 +158,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
     let mut removed_names = Vec::new();
     let mut removed = Vec::new();
     for poll in case.list("looks")? {
+        // Each row is `[time in seconds, nodes by name]`.
         let row = poll.as_row(2)?;
         let now = Time::ZERO + row[0].as_seconds()?;
         if now < std::mem::replace(&mut clock, now) {
@@ -171,7 +173,7 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
             let utilisation = unneeded::utilisation([pair("cpu")?, pair("memory")?]);
             let movable = node.read_or("movable", JsonInput::as_flag, true)?;
             let mut since = before
-                .binary_search_by(|entry| entry.0.cmp(&name))
+                .binary_search_by(|(tracked_name, _)| tracked_name.cmp(&name))
                 .map_or(Unneeded::default(), |index| before[index].1);
             if rule.observe(&mut since, (now, last_add), utilisation, || movable)
                 && let Err(index) = removed_names.binary_search(&name)

@@ -55,7 +55,7 @@ fn nodes(count: u16) -> Vec<NodeState> {
     (0..count).map(|id| NodeState::idle(NodeId(id), format!("backend-{id}"), 1)).collect()
 }
 
-fn without(nodes: &[NodeState], removed: usize) -> Vec<NodeState> {
+/*>>with_node_removed*/ fn without(nodes: &[NodeState], removed: usize) -> Vec<NodeState> {
     let mut nodes = nodes.to_vec();
     nodes[removed].removed = true;
     nodes[removed].up = false;
@@ -72,7 +72,7 @@ fn key_owners(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
 
 /// Returns the fractions of all keys that changed node: first the moves that `is_allowed` accepts,
 /// then the others.
-fn moves(
+/*>>moved_key_fractions*/ fn moves(
     before: &[usize],
     after: &[usize],
     is_allowed: impl Fn(usize, usize) -> bool,
@@ -85,7 +85,8 @@ fn moves(
     (share(true), share(false))
 }
 
-fn near(actual: f64, expected: f64, samples: f64) -> bool {
+/// Returns whether the proportion `actual` is within 4.5 standard errors of `expected`.
+/*>>is_within_sampling_error*/ fn near(actual: f64, expected: f64, samples: f64) -> bool {
     (actual - expected).abs() < 4.5 * (expected * (1.0 - expected) / samples).sqrt() + 1e-9
 }
 
@@ -160,11 +161,11 @@ fn numbers(list: &Value) -> Vec<usize> {
     list.as_array().unwrap().iter().map(|number| number.as_u64().unwrap() as usize).collect()
 }
 
-fn table(hosts: &[String], size: u64) -> Vec<usize> {
+/*>>maglev_table*/ fn table(hosts: &[String], size: u64) -> Vec<usize> {
     numbers(&answer("maglev", &json!({"hosts": hosts, "M": size}))["table"])
 }
 
-fn spread(table: &[usize], hosts: usize) -> (usize, usize) {
+/*>>min_and_max_slots*/ fn spread(table: &[usize], hosts: usize) -> (usize, usize) {
     let mut counts = vec![0; hosts];
     table.iter().for_each(|host| counts[*host] += 1);
     (*counts.iter().min().unwrap(), *counts.iter().max().unwrap())
@@ -315,7 +316,7 @@ proptest! {
 
 /// Returns the number of key moves in a run with 200 keys on five nodes. One node is removed at 60
 /// s, and a new one is added at 120 s.
-fn moved(policy: &str) -> u64 {
+/*>>count_key_moves*/ fn moved(policy: &str) -> u64 {
     let text = format!(
         "
 version: 1

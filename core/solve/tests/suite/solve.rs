@@ -16,20 +16,20 @@ const BALANCE: &str = include_str!("../../../../tests/oracles/balance.json");
 const PLACEMENT: &str = include_str!("../../../../tests/oracles/placement.json");
 const QUEUEING: &str = include_str!("../../../../tests/oracles/queueing.json");
 
-pub fn documents(text: &str) -> Vec<Value> {
+/*>>parse_documents*/ pub fn documents(text: &str) -> Vec<Value> {
     serde_json::Deserializer::from_str(text)
         .into_iter()
         .map(|document| document.expect("a document"))
         .collect()
 }
 
-pub fn answers(document: &Value) -> Vec<Value> {
+/*>>solve_document*/ pub fn answers(document: &Value) -> Vec<Value> {
     let answers = solve(&document.to_string());
     let answers: Value = serde_json::from_str(&answers.text).expect("answers are JSON");
     answers.as_array().expect("answers are a list").clone()
 }
 
-pub fn cases(document: &Value) -> &Vec<Value> {
+/*>>document_cases*/ pub fn cases(document: &Value) -> &Vec<Value> {
     document["cases"].as_array().expect("cases are a list")
 }
 
@@ -73,7 +73,7 @@ fn compare(
 }
 
 /// Merges adjacent trace entries of the same job and, if present, the same level.
-fn merge(trace: &Value) -> Value {
+/*>>merge_adjacent_entries*/ fn merge(trace: &Value) -> Value {
     let mut merged: Vec<Vec<Value>> = Vec::new();
     for entry in trace.as_array().expect("a trace is a list") {
         let entry = entry.as_array().expect("an entry is a list").clone();

@@ -52,7 +52,7 @@ fn published_vectors_are_met() {
 
 /// Builds a `noderesources` case from each node's allocatable resources, the existing pods (node
 /// index and requests), and the new pod.
-fn resources(
+/*>>node_resources_case*/ fn resources(
     plugin: &str,
     nodes: &[Value],
     existing: &[(usize, Value)],
@@ -308,7 +308,7 @@ fn preferred_labels_count_with_their_weights() {
 }
 
 #[test]
-fn taints_keep_away_what_does_not_tolerate_them() {
+fn untolerated_taints_filter_nodes_or_lower_their_scores() {
     let taint = |key: &str, value: &str, effect: &str| json!({"key": key, "value": value, "effect": effect});
     let hard = || json!([taint("dedicated", "user1", "NoSchedule")]);
     let fits = "fits";

@@ -26,7 +26,7 @@ fn answer(kind: &Value, case: &Value) -> Value {
         .take()
 }
 
-fn holds(expected: &Value, actual: &Value) -> bool {
+/*>>matches_expected*/ fn holds(expected: &Value, actual: &Value) -> bool {
     match (expected, actual) {
         (Value::Object(expected), Value::Object(_)) => {
             expected.iter().all(|(key, value)| holds(value, &actual[key]))
@@ -40,7 +40,7 @@ fn holds(expected: &Value, actual: &Value) -> bool {
     }
 }
 
-fn check(ids: &str) {
+/*>>assert_cases_pass*/ fn check(ids: &str) {
     for (kind, mut case) in
         cases().into_iter().filter(|(_, case)| ids.split(' ').any(|id| case["id"] == id))
     {

@@ -15,14 +15,14 @@ fn document(kind: &str) -> Value {
 }
 
 /// Returns each case of `kind` with its answer.
-fn answered(kind: &str) -> Vec<(Value, Value)> {
+/*>>cases_with_answers*/ fn answered(kind: &str) -> Vec<(Value, Value)> {
     let document = document(kind);
     let answers = solve(&document.to_string());
     let answers: Vec<Value> = serde_json::from_str(&answers.text).expect("answers are JSON");
     document["cases"].as_array().expect("cases are a list").iter().cloned().zip(answers).collect()
 }
 
-fn holds(expected: &Value, actual: &Value) -> bool {
+/*>>matches_expected*/ fn holds(expected: &Value, actual: &Value) -> bool {
     let compared = |text: &str, number: u64| {
         let (sign, bound) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
         let bound: u64 = bound.parse().ok()?;
@@ -125,7 +125,7 @@ fn invalid_input_is_reported_with_its_path() {
 
 /// Returns the answer for a leader whose log follows a snapshot of 5 entries. `extra_state` and
 /// `events` are JSON fragments.
-fn leader(extra_state: &str, events: &str) -> Value {
+/*>>solve_leader_case*/ fn leader(extra_state: &str, events: &str) -> Value {
     let case = format!(
         r#"{{"kind": "raft/vectors", "cases": [{{"self": 0, "voters": [0, 1, 2], "given": {{"term": 4, "role": "leader",
             "snapshot": {{"index": 5, "term": 2}}, "log": [2, 3], "commit": 5{extra_state}}}, "when": [{events}]}}]}}"#
@@ -134,8 +134,7 @@ fn leader(extra_state: &str, events: &str) -> Value {
     answers[0].clone()
 }
 
-/// Section 7: "the leader must occasionally send snapshots to followers that lag behind [...] when
-/// the leader has already discarded the next log entry that it needs to send".
+/// The Raft paper, section 7: "the leader must occasionally send snapshots to followers that lag behind [...] when the leader has already discarded the next log entry that it needs to send".
 #[test]
 fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
     for matched in [
@@ -173,8 +172,7 @@ fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
     assert_eq!(leader("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
 }
 
-/// Dissertation, section 3.10: "If leadership transfer does not complete after about an election
-/// timeout, the prior leader aborts the transfer and resumes accepting client requests."
+/// Ongaro's dissertation, section 3.10: "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer and resumes accepting client requests."
 #[test]
 fn a_transfer_is_given_up_after_an_election_timeout() {
     let length = |events: &str| leader("", events)["log"].as_array().map(Vec::len);

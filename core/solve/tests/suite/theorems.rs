@@ -27,7 +27,7 @@ fn jobs() -> impl Strategy<Value = Value> {
 }
 
 /// Returns a copy of `jobs` with the field `key` set to `value` in each.
-fn with(jobs: &Value, key: &str, value: i64) -> Value {
+/*>>with_job_field*/ fn with(jobs: &Value, key: &str, value: i64) -> Value {
     let mut jobs = jobs.clone();
     for job in jobs.as_array_mut().into_iter().flatten() {
         job[key] = json!(value);
@@ -54,8 +54,8 @@ fn busy_periods(answer: &Value) -> Vec<(f64, f64)> {
     for entry in answer["trace"].as_array().expect("a trace") {
         let start = entry[0].as_f64().expect("a time");
         let end = entry[1].as_f64().expect("a time");
-        match periods.last_mut().filter(|last| last.1 >= start) {
-            Some(last) => last.1 = last.1.max(end),
+        match periods.last_mut().filter(|(_, last_end)| *last_end >= start) {
+            Some((_, last_end)) => *last_end = last_end.max(end),
             None => periods.push((start, end)),
         }
     }
@@ -96,6 +96,7 @@ fn policies() -> [(&'static str, Value); 16] {
 /// job.
 fn without_levels(trace: &Value) -> Value {
     let mut rows: Vec<Value> = Vec::new();
+    // Each entry is `[start, end, job, level]`.
     for entry in trace.as_array().expect("a trace") {
         match rows.last_mut().filter(|last| last[2] == entry[2] && last[1] == entry[0]) {
             Some(last) => last[1] = entry[1].clone(),

@@ -58,7 +58,7 @@ fn jobs(max_count: usize) -> impl Strategy<Value = Vec<Job>> {
 
 /// Returns the minimum cost over all ways to give each tick to an arrived job. `cost` prices one
 /// completion, and `join` (sum or maximum) combines the prices, starting from `identity`.
-fn best(
+/*>>exhaustive_min_cost*/ fn best(
     jobs: &[Job],
     cost: &dyn Fn(&Job, i64) -> i64,
     join: fn(i64, i64) -> i64,
@@ -117,7 +117,7 @@ fn utilisation(tasks: &[(i64, i64)]) -> f64 {
 }
 
 /// Returns the number of jobs that are due by `horizon` and miss their deadline.
-fn missed(policy: &str, tasks: &[(i64, i64)], horizon: i64) -> usize {
+/*>>missed_deadline_count*/ fn missed(policy: &str, tasks: &[(i64, i64)], horizon: i64) -> usize {
     let task_json: Vec<_> =
         tasks.iter().map(|(period, wcet)| json!({"period": period, "wcet": wcet})).collect();
     let case = json!({"policy": policy, "params": {"horizon": horizon}, "tie_break": "id", "tasks": task_json});
@@ -131,7 +131,7 @@ fn batch() -> impl Strategy<Value = Vec<(u64, u64, u64, u64)>> {
     vec((0..20_u64, 1..15_u64, 1..9_u64, 1..4_u64), 1..25)
 }
 
-struct Started {
+/*>>JobTiming*/ struct Started {
     arrival: u64,
     start: u64,
     end: u64,
@@ -143,7 +143,7 @@ struct Started {
 /// runs as long as its estimate.
 fn run_batch(queue: &str, jobs: &[(u64, u64, u64, u64)], as_estimated: bool) -> Vec<Started> {
     let mut jobs = jobs.to_vec();
-    jobs.sort_by_key(|job| job.0);
+    jobs.sort_by_key(|&(arrival, ..)| arrival);
     let task = |(arrival, length, cpu, factor): &(u64, u64, u64, u64)| {
         let estimate = length * factor;
         let work = if as_estimated { estimate } else { *length };
@@ -184,7 +184,7 @@ fn users() -> impl Strategy<Value = (Vec<u32>, Vec<Vec<u32>>)> {
 }
 
 /// Returns each user's number of tasks and each resource's usage under dominant resource fairness.
-fn shared(capacity: &[u32], demands: &[Vec<u32>]) -> (Vec<f64>, Vec<f64>) {
+/*>>drf_tasks_and_usage*/ fn shared(capacity: &[u32], demands: &[Vec<u32>]) -> (Vec<f64>, Vec<f64>) {
     let actual = answer("fairness/drf", &json!({"capacity": capacity, "demands": demands}));
     let numbers =
         |key: &str| actual[key].as_array().unwrap().iter().map(|n| n.as_f64().unwrap()).collect();
@@ -192,7 +192,7 @@ fn shared(capacity: &[u32], demands: &[Vec<u32>]) -> (Vec<f64>, Vec<f64>) {
 }
 
 /// Returns how many tasks of size `demand` fit into `amounts`.
-fn enough_for(amounts: &[f64], demand: &[u32]) -> f64 {
+/*>>tasks_that_fit*/ fn enough_for(amounts: &[f64], demand: &[u32]) -> f64 {
     amounts
         .iter()
         .zip(demand)
