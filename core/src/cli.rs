@@ -46,7 +46,7 @@ use std::process::ExitCode;
 
 /// The exit code of a negative verdict. It differs from 1 (invalid input) and 2 (usage error), so
 /// that scripts can distinguish them.
-const EXIT_NO: u8 = 3;
+/*>>EXIT_NEGATIVE_VERDICT*/ const EXIT_NO: u8 = 3;
 /// The exit code of an undecided verdict.
 const EXIT_UNKNOWN: u8 = 4;
 
@@ -247,6 +247,6 @@ fn schema() -> Result<ExitCode> {
 }
 
 /// Returns the number of available CPU cores, which is the default number of threads.
-fn cores() -> usize {
+/*>>available_cores*/ fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }

@@ -10,13 +10,13 @@ use switchyard::world::World;
 /// much.
 const WAITING_TASK_BYTES: u64 = 1_000;
 /// An offered load at which nearly every task waits, whatever the policies are.
-const OVERLOAD: f64 = 100.0;
+/*>>OVERLOAD_THRESHOLD*/ const OVERLOAD: f64 = 100.0;
 /// The multiple of the waiting limit that a source must generate to be rejected in advance.
 const EARLY_REJECTION_FACTOR: f64 = 4.0;
 
 /// Rejects in advance a run that [`check_waiting`] would abort: a source overloads the nodes with
 /// several times as many tasks as may wait, and nothing sheds load or adds nodes.
-pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
+/*>>check_offered_load*/ pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
     let may_grow = scenario.autoscale.is_some()
         || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
     if may_grow || scenario.has_clients() || scenario.policies.queue_limit.is_some() {
@@ -54,7 +54,7 @@ fn waiting_max() -> u64 {
 /// Returns an error if too many tasks are waiting. Compared with running into the allocator's
 /// memory limit, this check fails in half the time, at the same simulated time on every host, and
 /// names the cause.
-pub fn check_waiting(world: &World) -> anyhow::Result<()> {
+/*>>check_waiting_tasks*/ pub fn check_waiting(world: &World) -> anyhow::Result<()> {
     let task_counts = world.tally();
     let limit = waiting_max();
     ensure!(
@@ -66,6 +66,6 @@ pub fn check_waiting(world: &World) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn remedy() -> String {
+/*>>overload_advice*/ fn remedy() -> String {
     format!("lower the rate, end the run earlier, or {}", memory::limit_hint())
 }

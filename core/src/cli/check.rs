@@ -17,7 +17,7 @@ use switchyard_history::{
     read_all,
 };
 
-const STRICT: &str = "strict-serializable";
+/*>>STRICT_SERIALIZABLE*/ const STRICT: &str = "strict-serializable";
 
 #[derive(Args)]
 pub struct Options {

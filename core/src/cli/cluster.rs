@@ -161,7 +161,7 @@ fn is_success(result: &WhatIf) -> bool {
 }
 
 impl Format {
-    fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
+    /*>>render*/ fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
         match self {
             // Names and messages come from untrusted files, and a terminal would interpret their
             // control characters.

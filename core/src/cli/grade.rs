@@ -90,7 +90,7 @@ trait Grader: Sync {
     fn is_answer(&self, text: &str) -> bool;
 
     /// Returns whether a cell may be the remains of an answer that an export has cut short.
-    fn is_cut_answer(&self, _cell: &str) -> bool {
+    /*>>is_truncated_answer*/ fn is_cut_answer(&self, _cell: &str) -> bool {
         false
     }
 
@@ -191,7 +191,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
 }
 
 /// Returns a random 9-digit seed, far from the seeds that exercises show to students.
-fn unseen_seed() -> u32 {
+/*>>random_grading_seed*/ fn unseen_seed() -> u32 {
     100_000_000 + (RandomState::new().hash_one(()) % 900_000_000) as u32
 }
 

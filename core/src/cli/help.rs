@@ -11,12 +11,12 @@ use std::collections::BTreeMap;
 const WIDTH: usize = 80;
 const TEMPLATE_HEADER: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
 /// The prefix of the last paragraph of every help text.
-pub const DOCUMENTATION: &str = "Documentation:";
+/*>>DOCUMENTATION_PREFIX*/ pub const DOCUMENTATION: &str = "Documentation:";
 /// The commands that read no input, so that `--max-memory` is irrelevant to them.
-const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "completions", "man"];
+/*>>COMMANDS_WITHOUT_INPUT*/ const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "completions", "man"];
 
 /// Adds the help layout, examples and exit codes to `program` and its subcommands.
-pub fn add(mut program: Command) -> Command {
+/*>>add_help_pages*/ pub fn add(mut program: Command) -> Command {
     for page in GROUPS.iter().flat_map(|(_, pages)| *pages) {
         program = program.mut_subcommands(|command| {
             if command.get_name() == page.name { add_page(command, page) } else { command }

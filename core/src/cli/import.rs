@@ -54,7 +54,7 @@ fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
     let importable = FORMATS
         .iter()
         .map(|&(name, format, _)| (name, format))
-        .filter(|entry| entry.1 != Format::Scenario);
+        .filter(|(_, format)| *format != Format::Scenario);
     let (names, formats): (Vec<_>, Vec<_>) =
         importable.chain([("dependencies", Format::Dependencies)]).unzip();
     let first = arguments[0].as_str();

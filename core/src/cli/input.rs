@@ -39,12 +39,12 @@ pub fn display_name(file: &str) -> String {
 
 /// Opens a history, a trace or an experiment. For an xlsx workbook, opens the sheet that holds a
 /// history.
-pub fn open(file: &str) -> Result<Incoming<'static>> {
+/*>>open_recording*/ pub fn open(file: &str) -> Result<Incoming<'static>> {
     Ok(TableFile::open(file, TableContent::History)?.into_incoming())
 }
 
 /// Opens a file or standard input without checking its content.
-fn open_any(file: &str) -> Result<Incoming<'static>> {
+/*>>open_unchecked*/ fn open_any(file: &str) -> Result<Incoming<'static>> {
     if file == "-" {
         return Incoming::new(stdin()).context("standard input");
     }
@@ -80,14 +80,14 @@ fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
 
 /// Reads all bytes of a file or of standard input. Returns an error if they exceed `TEXT_LIMIT` or
 /// are in a recognised but unsupported format.
-pub fn bytes(file: &str) -> Result<Vec<u8>> {
+/*>>read_bytes*/ pub fn bytes(file: &str) -> Result<Vec<u8>> {
     let incoming = open_any(file)?;
     ForeignFile::refuse(incoming.head()).with_context(|| display_name(file))?;
     read_all(file, incoming)
 }
 
 /// Returns a list of students, from a text or a workbook.
-pub fn students(file: &str) -> Result<String> {
+/*>>read_student_list*/ pub fn students(file: &str) -> Result<String> {
     TableFile::open(file, TableContent::Students)?.into_text()
 }
 
@@ -110,13 +110,13 @@ pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
 }
 
 /// Reads a file or standard input as UTF-8 text.
-pub fn text(file: &str) -> Result<String> {
+/*>>read_utf8*/ pub fn text(file: &str) -> Result<String> {
     String::from_utf8(bytes(file)?)
         .with_context(|| format!("{} is not a text in UTF-8", display_name(file)))
 }
 
 /// Reads a file or standard input as text in any encoding that spreadsheet programs use.
-pub fn decoded_text(file: &str) -> Result<String> {
+/*>>read_text_any_encoding*/ pub fn decoded_text(file: &str) -> Result<String> {
     Ok(import::text(&bytes(file)?).with_context(|| display_name(file))?.into_owned())
 }
 
@@ -173,7 +173,7 @@ impl Overrides {
 
     /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name
     /// instead of its source.
-    pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
+    /*>>display_pairs*/ pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
         let scripts = self.scripts.iter().flat_map(|file| {
             [(&*file.policy_path, &*file.name)].into_iter().chain(file.required_override())
         });
@@ -183,7 +183,7 @@ impl Overrides {
             .collect()
     }
 
-    fn run_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+    /*>>until_and_seed_pairs*/ fn run_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         let until = self.until.as_deref().map(|until| ("until", until));
         until.into_iter().chain(self.seed.as_deref().map(|seed| ("seed", seed)))
     }
@@ -215,12 +215,12 @@ impl LoadedScenario {
         Self { config, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
     }
 
-    fn parsed(config: RunConfig) -> Self {
+    /*>>from_parsed*/ fn parsed(config: RunConfig) -> Self {
         memory::allow_tasks(&config.scenario);
         Self::new(config)
     }
 
-    fn imported(imported: impl Into<Contents>, overrides: &[(&str, &str)]) -> Result<Self> {
+    /*>>from_imported*/ fn imported(imported: impl Into<Contents>, overrides: &[(&str, &str)]) -> Result<Self> {
         let Contents { config, ignored } = imported.into();
         Ok(Self { notes: ignored, ..Self::new(with_overrides(config, overrides)?) })
     }

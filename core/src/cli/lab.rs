@@ -48,7 +48,7 @@ impl Source {
 
 /// Adapts the help of an argument of [`Source`] for a command that does not accept scheduler
 /// scenarios.
-fn without_scenarios(arg: Arg, subject_help: &'static str) -> Arg {
+/*>>adapt_help_for_experiments*/ fn without_scenarios(arg: Arg, subject_help: &'static str) -> Arg {
     match arg.get_id().as_str() {
         "subject" => arg.help(subject_help),
         "sets" => arg.help("Override a field of the experiment. Repeatable"),
@@ -83,11 +83,10 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
 
 /// Opens a file, a link or a built-in input, and applies `overrides`. A file takes precedence over
 /// a built-in of the same name.
-pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
+/*>>open_lab_input*/ pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
         let bytes = read_recording(source)?;
-        // Fall back to raw UTF-8, because an event's text may contain any character. ESC is still
-        // rejected: it starts a terminal colour code, which would be mistaken for part of a value.
+        // Fall back to raw UTF-8, because an event's text may contain any character. NUL and ESC are still rejected. ESC starts a terminal colour code, which would be mistaken for part of a value.
         let raw = || {
             str::from_utf8(&bytes)
                 .ok()
@@ -136,7 +135,7 @@ pub fn is_experiment(source: &str) -> bool {
     import::text(&bytes).is_ok_and(|text| LabInput::is_experiment(&text))
 }
 
-fn threads(requested: Option<NonZero<usize>>) -> usize {
+/*>>reserve_threads*/ fn threads(requested: Option<NonZero<usize>>) -> usize {
     let threads = requested.map_or_else(super::cores, NonZero::get).min(THREADS_MAX);
     memory::allow_threads(threads);
     threads
@@ -157,17 +156,17 @@ fn format_output(
     })
 }
 
-fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
+/*>>print_json_or_lines*/ fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
     output::write(None, &format_output(as_json, data, lines)?)
 }
 
-fn save(file: Option<&Path>, text: &str) -> Result<()> {
+/*>>save_if_requested*/ fn save(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
 /// Returns the `requested` condition, or by default the first condition of `subject`. The default
 /// varies with the subject, so it is printed in a note.
-fn condition(requested: Option<&str>, subject: &LabInput) -> String {
+/*>>condition_or_default*/ fn condition(requested: Option<&str>, subject: &LabInput) -> String {
     if let Some(requested) = requested {
         return requested.to_owned();
     }

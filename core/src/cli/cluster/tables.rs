@@ -133,7 +133,7 @@ pub fn repack(repack: &Repack) -> String {
         + &table(&["kept", "by", "cause"], kept_node_rows.collect())
 }
 
-fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
+/*>>moves_table*/ fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
     let row = |pod_move: &Move| {
         let (from, down) = pod_move
             .from
@@ -151,14 +151,14 @@ fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
     table(&["pod", "from", "to", "down at", "ready at", ""], moves.map(row).collect())
 }
 
-fn groups(header: &[&str], groups: &[Group]) -> String {
+/*>>groups_table*/ fn groups(header: &[&str], groups: &[Group]) -> String {
     table(
         header,
         groups.iter().map(|group| vec![group.name.clone(), group.count.to_string()]).collect(),
     )
 }
 
-fn joined(sentences: &[Sentence]) -> String {
+/*>>join_sentences*/ fn joined(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
 }
 

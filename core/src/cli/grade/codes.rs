@@ -12,7 +12,7 @@ use switchyard::link::RunLink;
 use switchyard::scenario::RunConfig;
 use switchyard::session::Tree;
 
-const TEST: &str = "The exercise is solved";
+/*>>TEST_NAME*/ const TEST: &str = "The exercise is solved";
 /// The maximum number of completion codes replayed from one text.
 const CODES_MAX: usize = 100;
 
@@ -120,10 +120,8 @@ impl Grader for PuzzleGrader {
     }
 }
 
-/// Returns the result of the first valid completion code in `text`, or else the failure of the last
-/// code. If none is valid and one is damaged, returns an error instead of a score, because that
-/// code may have been right.
-fn best_code(
+/// Returns the result of the first completion code in `text` that passes, or else the failure of the last one. If none passes and one is damaged or has an unclear owner, returns an error instead of a score, because that code may have been right.
+/*>>grade_completion_codes*/ fn best_code(
     text: &str,
     attempt: &Attempt,
     verify: impl Fn(&str) -> Result<()>,
@@ -161,6 +159,6 @@ fn best_code(
     Ok(work)
 }
 
-fn solved() -> TestResult {
+/*>>solved_result*/ fn solved() -> TestResult {
     TestResult { passed: true, message: "solved".to_owned(), run_link: None }
 }

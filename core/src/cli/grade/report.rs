@@ -91,7 +91,7 @@ pub struct Report {
 }
 
 impl Report {
-    pub fn unread_count(&self) -> usize {
+    /*>>unreadable_count*/ pub fn unread_count(&self) -> usize {
         self.submissions.iter().filter(|graded| graded.work.is_err()).count()
     }
 
@@ -193,7 +193,8 @@ impl Report {
             let score = work.map(|work| work.score().to_string()).unwrap_or_default();
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
             row.extend(graded.results().iter().map(|result| u8::from(result.passed).to_string()));
-            row.resize(3 + self.test_names.len(), String::new());
+            // The three columns before the tests are `submission`, `score` and `max_score`.
+row.resize(3 + self.test_names.len(), String::new());
             let Student { name, id, mail, moodle_participant, .. } = graded.student.clone();
             let trailing_cells = [
                 self.seed.map(|seed| seed.to_string()),

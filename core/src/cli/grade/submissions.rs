@@ -96,7 +96,7 @@ pub fn read(
 }
 
 /// Returns whether `file` represents a table cell. Only cells have no path.
-pub fn is_cell(file: &File) -> bool {
+/*>>is_table_cell*/ pub fn is_cell(file: &File) -> bool {
     file.path.is_empty()
 }
 
@@ -175,7 +175,7 @@ fn is_answer_cell(grader: &dyn Grader, cell: &str) -> bool {
     grader.is_answer(cell) || grader.is_cut_answer(cell)
 }
 
-fn code_ids(files: &[File]) -> Vec<String> {
+/*>>student_ids_in_codes*/ fn code_ids(files: &[File]) -> Vec<String> {
     let codes = files
         .iter()
         .filter_map(|file| text(file).ok())
@@ -192,7 +192,7 @@ fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
 
 /// Returns the rows of `file` if it is a table. Excel saves tab-separated tables as `.txt`; these
 /// are recognised by tabs within lines, because a script uses tabs only to indent.
-fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
+/*>>read_table_rows*/ fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
     let text = file.decode_text().ok()?;
     let has_tabs = !file.has_extension(&["rhai"])
         && text.lines().take(5).any(|line| line.trim().contains('\t'));
@@ -211,14 +211,14 @@ fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<clas
 }
 
 /// Returns the text of `file`, with the markup removed if it is HTML.
-pub fn text(file: &File) -> Result<String> {
+/*>>submission_text*/ pub fn text(file: &File) -> Result<String> {
     let text = file.decode_text()?;
     Ok(if file.has_extension(&["html", "htm"]) { html::text(&text) } else { text })
 }
 
 /// Finds a link to a run in `text`, which may contain other words. Returns the link as written and
 /// the result of decoding it.
-pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
+/*>>find_run_link*/ pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
     let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
     let run = addresses.find_map(|word| Some((word, Ok(RunLink::decode(word).ok()?))));
     run.or_else(|| {

@@ -1,7 +1,7 @@
 //! The subcommands grouped by task, each with its manual chapter, examples and specific exit codes.
 
 /// The parts of a subcommand's help other than its arguments.
-pub struct Page {
+/*>>HelpPage*/ pub struct Page {
     pub name: &'static str,
     /// The path of the command's manual chapter on the site, without `.html`.
     pub chapter: &'static str,
@@ -11,7 +11,7 @@ pub struct Page {
     pub exit_codes: &'static [(u8, &'static str)],
 }
 
-pub const FIRST_STEPS: &[&str] = &[
+/*>>TOP_LEVEL_EXAMPLES*/ pub const FIRST_STEPS: &[&str] = &[
     "serve",
     "list scenario",
     "run convoy-fcfs",

@@ -20,6 +20,7 @@ const LINE_LIMIT_DIVISOR: u64 = 200;
 /// line is too long.
 pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
+    // A log may take a quarter of the memory limit.
     let mut size = ByteBudget { read: 0, max: limit / 4 };
     let mut line_length = 0;
     let mut line_feeds = 0;

@@ -31,7 +31,7 @@ impl Columns {
         self.pairs.is_empty()
     }
 
-    fn map(&self) -> Result<ColumnMap> {
+    /*>>column_map*/ fn map(&self) -> Result<ColumnMap> {
         let mut map = ColumnMap::default();
         self.pairs
             .iter()
@@ -42,7 +42,7 @@ impl Columns {
 
     /// Loads a scenario like [`super::scenario`]. If any `--column` was passed, `source` is read as
     /// a table.
-    pub fn scenario(&self, source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
+    /*>>load_scenario*/ pub fn scenario(&self, source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
         if self.is_empty() {
             super::scenario(source, overrides)
         } else {
@@ -51,7 +51,7 @@ impl Columns {
     }
 
     /// Loads the scenario of one source, or combines several files and folders into one scenario.
-    pub fn scenario_of_all(
+    /*>>load_combined_scenario*/ pub fn scenario_of_all(
         &self,
         sources: &[String],
         overrides: &[(&str, &str)],
@@ -92,7 +92,7 @@ impl Columns {
 
     /// Returns the text of a table of jobs, rewritten if necessary so that it can be read without a
     /// column mapping.
-    pub fn jobs(&self, file: &str) -> Result<String> {
+    /*>>read_job_table*/ pub fn jobs(&self, file: &str) -> Result<String> {
         let map = self.map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
         let needs_mapping = || {
@@ -110,7 +110,7 @@ impl Columns {
 }
 
 /// Converts a `TableError`, adding advice on the `--column` flag if a column is missing.
-pub(super) fn with_advice(TableError { error, unmatched_column }: TableError) -> Error {
+/*>>with_column_advice*/ pub(super) fn with_advice(TableError { error, unmatched_column }: TableError) -> Error {
     match unmatched_column {
         Some("length") => {
             anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING")

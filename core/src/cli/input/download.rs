@@ -1,5 +1,4 @@
-//! Reads the submissions that a teacher has downloaded into memory: a file, a folder or a zip
-//! archive.
+//! Reads students' submissions into memory from a teacher's download: a file, a folder or a zip archive.
 
 use crate::cli::output::guard::{self, Role};
 use anyhow::{Context as _, Result, ensure};
@@ -12,7 +11,7 @@ use walkdir::WalkDir;
 /// Returns the files at `path`, always at least one. An unreadable file is returned with an error
 /// instead of its bytes. If the whole download is unreadable, the result is one such file named
 /// `path`.
-pub fn read_download(path: &str) -> Vec<File> {
+/*>>read_submission_files*/ pub fn read_download(path: &str) -> Vec<File> {
     files(path).unwrap_or_else(|error| {
         vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }]
     })
@@ -67,7 +66,8 @@ fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
         .take(TEXT_MAX as u64 + 1)
         .read_to_end(&mut bytes)
         .context("the file cannot be read")?;
-    if bytes.starts_with(b"PK") {
+    // A zip archive starts with `PK`, and has a higher limit.
+if bytes.starts_with(b"PK") {
         source
             .take(ARCHIVE_MAX as u64)
             .read_to_end(&mut bytes)

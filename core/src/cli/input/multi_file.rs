@@ -18,13 +18,13 @@ const COMPOSE_FILES: [&str; 4] =
 
 /// Returns the YAML and JSON files in the folder `source` and its subfolders, sorted by name and
 /// without hidden files. If `source` is not a folder, returns only `source`.
-pub fn files(source: &str) -> Result<Vec<String>> {
+/*>>manifest_paths*/ pub fn files(source: &str) -> Result<Vec<String>> {
     let mut files = Vec::new();
     gather(source, 0, &mut files)?;
     Ok(files)
 }
 
-fn gather(source: &str, depth: usize, files: &mut Vec<String>) -> Result<()> {
+/*>>collect_manifest_paths*/ fn gather(source: &str, depth: usize, files: &mut Vec<String>) -> Result<()> {
     if !is_folder(source) {
         files.push(source.to_owned());
         return Ok(());
@@ -48,7 +48,7 @@ pub(super) fn is_folder(source: &str) -> bool {
     source != "-" && Path::new(source).is_dir()
 }
 
-/// Returns the file that represents the whole `folder`: its Compose file, or its only file.
+/// Returns the file that represents the whole `folder`: its Compose file, or else its only YAML or JSON file.
 pub(super) fn main_file(folder: &str) -> Result<Option<String>> {
     let mut files = files(folder)?;
     let has_name = |file: &String, name| Path::new(file) == Path::new(folder).join(name);

@@ -20,9 +20,8 @@ pub fn expand_patterns(arguments: &[String]) -> Vec<String> {
 /// existing path.
 pub fn matching_files(pattern: &Path) -> Option<Vec<PathBuf>> {
     let text = pattern.to_str().filter(|text| text.contains(['*', '?']) && !pattern.exists())?;
-    // Escape `[`: Windows patterns have no character classes, and its file names often contain
-    // brackets.
     let options = MatchOptions { case_sensitive: !cfg!(windows), ..MatchOptions::new() };
+    // Escape `[`, because Windows has no character classes in patterns and its file names often contain brackets.
     let files = glob_with(&text.replace('[', "[[]"), options).ok()?.flatten();
     // Filter hidden files here, because glob's `require_literal_leading_dot` panics on a name that
     // is not UTF-8.

@@ -7,10 +7,10 @@ use std::io::{self, BufRead, IsTerminal as _, Read as _};
 use std::sync::OnceLock;
 use switchyard::scenario::TEXT_LIMIT;
 
-const END_KEYS: &str = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
+/*>>END_OF_INPUT_KEYS*/ const END_KEYS: &str = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
 
 /// The bytes of standard input that were read ahead, and whether they are the entire input.
-static PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
+/*>>READ_AHEAD*/ static PEEK: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
 
 /// Returns a reader of standard input from its first byte, including any bytes that were read
 /// ahead.
@@ -27,9 +27,8 @@ pub fn stdin() -> impl BufRead {
     prefix.chain(io::stdin().lock().take(if is_complete { 0 } else { u64::MAX }))
 }
 
-/// Returns whether standard input has at most `max_bytes` bytes. If so, it is buffered and can be
-/// read repeatedly; otherwise it can be read only once.
-pub fn is_stdin_within(max_bytes: u64) -> bool {
+/// Returns whether standard input has at most `max_bytes` bytes. If so, it is buffered and can be read repeatedly; otherwise it can be read only once. Later calls return the first call's result, whatever their `max_bytes`.
+/*>>try_buffer_stdin*/ pub fn is_stdin_within(max_bytes: u64) -> bool {
     let read = || {
         if io::stdin().is_terminal() {
             output::note(format_args!(
@@ -40,7 +39,8 @@ pub fn is_stdin_within(max_bytes: u64) -> bool {
         let length = io::stdin().take(max_bytes + 1).read_to_end(&mut prefix);
         (prefix, length.is_ok_and(|length| length as u64 <= max_bytes))
     };
-    PEEK.get_or_init(read).1
+    let (_, is_complete) = PEEK.get_or_init(read);
+*is_complete
 }
 
 /// Asks a yes/no question and returns whether the user agreed. Returns `true` without asking if
