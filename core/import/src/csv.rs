@@ -70,9 +70,9 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
 /// Returns the scenario's policies. If any task has an estimate, predictions use the estimates,
 /// because a real scheduler does not know the true lengths.
 fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
-    let count = tasks.iter().filter(|task| task.estimate.is_none()).count();
+    let without_estimate = tasks.iter().filter(|task| task.estimate.is_none()).count();
     let total = tasks.len();
-    if count == total {
+    if without_estimate == total {
         return Policies::default();
     }
     notes.push(
@@ -80,9 +80,9 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
          lengths"
             .to_owned(),
     );
-    if count > 0 {
+    if without_estimate > 0 {
         let description = "had no time limit or estimate: the true length is used";
-        notes.push(format!("{count} of {total} jobs {description}"));
+        notes.push(format!("{without_estimate} of {total} jobs {description}"));
     }
     Policies {
         predict: Policy::new("estimate").expect("the table has estimate"),
@@ -114,7 +114,11 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
     }
     let class_indices: Vec<u8> = arrivals.iter().map(|(_, class)| *class).collect();
     arrivals.sort_unstable();
-    let has_ties = arrivals.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
+    let has_ties = arrivals.windows(2).any(|pair| {
+let (time, class) = pair[0];
+let (next_time, next_class) = pair[1];
+time == next_time && class != next_class
+});
     if has_ties || keeps_indices {
         for (task, class_index) in
             tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0)

@@ -30,7 +30,7 @@ pub(super) const HOST_CAPACITY: Capacity = Capacity { cpu: 4.0, memory: 16_384.0
 /// The assumed size of a container image, in megabytes.
 pub(super) const IMAGE_MB: f64 = 100.0;
 /// The assumed rate at which a node pulls images, in megabytes per second.
-const BANDWIDTH: f64 = 100.0;
+/*>>PULL_BANDWIDTH*/ const BANDWIDTH: f64 = 100.0;
 /// The assumed delay from a container's start until it serves requests.
 pub(super) const START_DELAY: Duration = Duration::SECOND;
 /// The assumed running time of a job.
@@ -45,7 +45,7 @@ pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to
 
 /// Generates nodes on which every service can be scheduled. They have the labels that the services
 /// require, and enough capacity for the largest container and for all containers together.
-pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
+/*>>generate_nodes*/ pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
     let machines = machines(services);
     let min_capacity = RESOURCES
         .map(str::to_owned)
@@ -137,7 +137,7 @@ fn amounts(service: &ServiceSpec) -> Amounts {
 /// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if
 /// there are none. Default kubelet labels are omitted, and so are node names, which come from the
 /// imported file.
-pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
+/*>>generated_nodes_note*/ pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (key, value) in nodes
@@ -170,7 +170,8 @@ pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
 }
 
 /// Builds a scenario that runs `services`. The caller adds the nodes.
-pub(super) fn scenario(services: Vec<ServiceSpec>) -> Scenario {
+/*>>base_scenario*/ pub(super) fn scenario(services: Vec<ServiceSpec>) -> Scenario {
+    // Extend the run by the longest time that a health check can take to fail, up to one day.
     let slowest = services.iter().filter_map(|service| service.health.as_ref()).map(|health| {
         let retry_time =
             Duration((health.interval.0 + health.timeout.0).saturating_mul(health.retries.into()));

@@ -9,7 +9,7 @@ use std::fmt;
 /// A kind of file that is recognised, but cannot be run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum ForeignFile {
+/*>>UnsupportedFormat*/ pub enum ForeignFile {
     /// Jaeger's JSON.
     Jaeger,
     /// Spans in OpenTelemetry's JSON.
@@ -41,18 +41,18 @@ impl ForeignFile {
     /// may be truncated. It may also be compressed with gzip.
     ///
     /// # Errors
-    /// Returns an error if the file is a `ForeignFile`. The error is its kind.
-    pub fn refuse(bytes: &[u8]) -> Result<(), Self> {
+    /// Returns the format as an error if it is recognised.
+    /*>>reject_if_detected*/ pub fn refuse(bytes: &[u8]) -> Result<(), Self> {
         let Ok(incoming) = Incoming::new(bytes) else { return Ok(()) };
         encoding::decode(incoming.head()).and_then(|text| detect::detect(&text)).map_or(Ok(()), Err)
     }
 
-    /// Works like [`Self::refuse`], but accepts Jaeger and OpenTelemetry traces, which the web page
+    /// Works like [`Self::reject_if_detected`], but accepts Jaeger and OpenTelemetry traces, which the web page
     /// can draw.
     ///
     /// # Errors
-    /// Returns an error if the file is a `ForeignFile` that cannot be drawn. The error is its kind.
-    pub fn refuse_undrawable(bytes: &[u8]) -> Result<(), Self> {
+    /// Returns the format as an error if it is recognised and cannot be drawn.
+    /*>>reject_unless_drawable*/ pub fn refuse_undrawable(bytes: &[u8]) -> Result<(), Self> {
         match Self::refuse(bytes) {
             Err(Self::Jaeger | Self::Otlp) => Ok(()),
             result => result,

@@ -8,10 +8,10 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 
 /// The number of bytes read at a time, and examined to detect the format.
-const BLOCK: usize = 1 << 16;
+/*>>BLOCK_BYTES*/ const BLOCK: usize = 1 << 16;
 
 /// A streamed input file, decompressed on the fly if it is gzipped.
-pub struct Incoming<'a> {
+/*>>InputStream*/ pub struct Incoming<'a> {
     head: Vec<u8>,
     rest: Box<dyn BufRead + 'a>,
 }
@@ -42,7 +42,7 @@ impl<'a> Incoming<'a> {
 
     /// Returns the file's format (`format`, or else the detected one) if it is a log format, which
     /// has no length limit.
-    pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
+    /*>>log_format*/ pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
         let format = format.or_else(|| format_of(name, &encoding::decode(&self.head)?));
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
     }
@@ -71,7 +71,7 @@ impl<'a> Incoming<'a> {
         Ok(Self { head: self.head, rest: Box::new(io::empty()) })
     }
 
-    /// Returns the decompressed contents, and stops reading once it has `limit` bytes.
+    /// Returns the decompressed contents, and stops reading once it has `limit` bytes. The bytes that were already read are all returned, even if they exceed `limit`.
     ///
     /// # Errors
     /// Returns an error if reading or decompression fails.
@@ -97,7 +97,7 @@ impl<'a> Incoming<'a> {
 const UNPACKED_MAX: u64 = 256_000_000;
 
 /// Refuses a decompression bomb before any of it is kept.
-pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
+/*>>check_decompressed_size*/ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
     if !bytes.starts_with(&gzip::MAGIC) {
         return Ok(());
     }
@@ -149,6 +149,7 @@ pub(super) struct Lines<'a> {
 impl Lines<'_> {
     fn next_block(&mut self) -> io::Result<()> {
         self.lines_before += self.block.matches('\n').count() as u32;
+        // Reserve some extra bytes for the rest of the block's last line.
         let mut bytes = Vec::with_capacity(BLOCK + 256);
         self.input.by_ref().take(BLOCK as u64).read_to_end(&mut bytes)?;
         if self.lines_before == 0 && bytes.contains(&0) {
@@ -156,8 +157,8 @@ impl Lines<'_> {
             // read them in one piece.
             self.input.read_to_end(&mut bytes)?;
         } else if !bytes.is_empty() && !bytes.ends_with(b"\n") {
-            let line = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
-            if line == TEXT_LIMIT {
+            let bytes_read = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
+            if bytes_read == TEXT_LIMIT {
                 let message =
                     format!("a line of more than {} MB: this is not a log", TEXT_LIMIT / 1_000_000);
                 return Err(io::Error::other(ScenarioError::without_position(message)));

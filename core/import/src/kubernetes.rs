@@ -85,7 +85,7 @@ struct Context {
 
 impl Context {
     /// Records `error` as a note, for a field or object that the simulation does not need.
-    fn leave_out(&mut self, error: ReadError) -> Result<(), ReadError> {
+    /*>>note_unreadable*/ fn leave_out(&mut self, error: ReadError) -> Result<(), ReadError> {
         self.ignored.add(format!("left out, as it cannot be read: {}", ScenarioError::from(error)));
         Ok(())
     }
@@ -100,7 +100,7 @@ impl Context {
     }
 }
 
-/// A service with its namespace.
+/// A service with the namespace, kind and name of the workload that it comes from.
 struct NamespacedService {
     converted: ConvertedService,
     key: Key,
@@ -176,7 +176,7 @@ fn read_workloads(
     }
     let mut services = Vec::new();
     let mut unused_kinds = BTreeSet::new();
-    let mut bare = Vec::new();
+    let mut bare_pods = Vec::new();
     for (object, pods) in &cluster.roots {
         let mut read_object = || {
             cx.namespace = object.namespace()?;
@@ -188,7 +188,7 @@ fn read_workloads(
                 return Ok(());
             };
             if object.kind == "Pod" {
-                bare.push(object.name()?);
+                bare_pods.push(object.name()?);
             }
             for mut converted in workloads {
                 source::check_rendered(&converted.service, object.node.mark)?;
@@ -199,7 +199,7 @@ fn read_workloads(
         };
         read_object().map_err(|error| object.locate(error))?;
     }
-    note_unused_and_bare(unused_kinds, &bare, &mut cx.ignored);
+    note_unused_and_bare(unused_kinds, &bare_pods, &mut cx.ignored);
     for (owner, pods) in cluster.orphans {
         cx.namespace.clone_from(&owner.namespace);
         for converted in live::orphan_services(&owner, pods, cx)? {
@@ -250,7 +250,8 @@ fn no_workload_error(objects: &[Object]) -> ReadError {
         return ReadError::at(object.node.mark, source::explain_object(object).unwrap_or_default());
     }
     let kinds: BTreeSet<_> = objects.iter().map(|object| short(&object.kind)).collect();
-    let kinds: Vec<_> = kinds.into_iter().take(8).collect();
+    const LISTED_KINDS_MAX: usize = 8;
+let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
     let found = if kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
         "; its pods and jobs have finished".to_owned()
     } else if kinds.is_empty() {
@@ -341,7 +342,7 @@ fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     }
 }
 
-fn priority(node: &Node) -> Result<i32, ReadError> {
+/*>>read_priority*/ fn priority(node: &Node) -> Result<i32, ReadError> {
     let value = match node.value {
         Value::Unsigned(value) => i32::try_from(value).ok(),
         Value::Negative(value) => i32::try_from(value).ok(),
@@ -350,7 +351,7 @@ fn priority(node: &Node) -> Result<i32, ReadError> {
     value.ok_or_else(|| unexpected(node, "a whole number of 32 bits"))
 }
 
-/// Reads a list of objects.
+/// Reads each item of the list under `key` with `reader`. An absent key yields an empty list.
 pub fn read_list<'a, T>(
     node: &Node<'a>,
     key: &str,

@@ -57,7 +57,7 @@ pub struct Imported {
 /// An import result like [`Imported`] that also holds the keys for which [`Scenario`] has no field.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-pub struct Contents {
+/*>>ImportedConfig*/ pub struct Contents {
     pub config: RunConfig,
     pub ignored: Vec<String>,
 }
@@ -129,7 +129,7 @@ pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
 ///
 /// # Errors
 /// Returns an error if the file is invalid or unsupported, as [`open`] does.
-pub fn open_beside(
+/*>>open_with_loader*/ pub fn open_beside(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
@@ -153,7 +153,7 @@ pub fn open_beside(
     read(format, name, &text, loader)
 }
 
-/// Imports a workload log of any length from a stream. `format` is the result of [`Incoming::log`].
+/// Imports a workload log of any length from a stream. `format` is the result of [`Incoming::log_format`].
 ///
 /// # Errors
 /// Returns an error if the file is invalid or unsupported, as [`open`] does.
@@ -164,7 +164,7 @@ pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Import
 /// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error
 /// identifies a missing column.
 #[doc(hidden)]
-pub fn open_rows(
+/*>>open_log_with_columns*/ pub fn open_rows(
     format: Format,
     name: &str,
     incoming: Incoming,
@@ -184,7 +184,7 @@ pub fn open_rows(
 
 /// Imports a table from memory, using `map` to assign headings to columns.
 #[doc(hidden)]
-pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Contents, ScenarioError> {
+/*>>open_table_with_columns*/ pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Contents, ScenarioError> {
     incoming::check_unpacked(bytes)?;
     Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::scenario_error)?, map)?)
 }
@@ -225,7 +225,7 @@ pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, Sce
     open_beside(Some(format), name, bytes, &|_| None)
 }
 
-fn read(
+/*>>import_text*/ fn read(
     format: Format,
     name: &str,
     text: &str,
@@ -254,7 +254,7 @@ fn title(name: &str) -> &str {
     name.rsplit(['/', '\\']).next().unwrap_or(name)
 }
 
-fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, ScenarioError> {
+/*>>add_notes_and_validate*/ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, ScenarioError> {
     let Imported { mut scenario, ignored } = imported;
     scenario.notes.extend(ignored.iter().cloned());
     scenario.check().map_err(|problem| locate::locate(format, text, &scenario, problem))?;
@@ -266,7 +266,7 @@ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, Sc
 /// # Errors
 /// Returns an error if the file is too long, binary or in another encoding. The message describes
 /// what the file appears to be.
-pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
+/*>>decode_file*/ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
         let size_mb = bytes.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
@@ -310,7 +310,8 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 
 /// Recognises binary formats that users mistake for text, and returns a description with advice.
 fn binary_file_hint(bytes: &[u8]) -> Option<&'static str> {
-    let head = &bytes[..bytes.len().min(4_000)];
+    const SAMPLE_BYTES: usize = 4_000;
+let head = &bytes[..bytes.len().min(SAMPLE_BYTES)];
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
     const SIGNATURES: [(&[u8], &str); 4] = [
         (b"\x1f\x8b", "packed by gzip: unpack it first"),
@@ -344,7 +345,8 @@ fn format_by_extension(name: &str) -> Option<Format> {
 fn format_by_content(text: &str) -> Option<Format> {
     let first =
         text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
-    if first.starts_with(';')
+    // An SWF log starts with a comment or with the 18 numbers of a job.
+if first.starts_with(';')
         || (first.split_whitespace().count() == 18 && first.split_whitespace().all(is_number))
     {
         return Some(Format::Swf);

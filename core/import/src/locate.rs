@@ -7,7 +7,7 @@ use switchyard_scenario::{Problem, Scenario, ScenarioError};
 
 /// Converts a validation `problem` of `scenario` to an error located in `text`, from which the
 /// scenario was imported.
-pub(super) fn locate(
+/*>>locate_problem*/ pub(super) fn locate(
     format: Format,
     text: &str,
     scenario: &Scenario,

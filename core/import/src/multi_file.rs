@@ -17,8 +17,8 @@ struct InputFile<'a> {
     name: &'a str,
     /// The file's lines, including their newlines. The lines of a superseded document are blanked.
     lines: Vec<String>,
-    /// The first line of each document.
-    documents: Vec<u32>,
+    /// The 1-based number of the first line of each document.
+    /*>>document_start_lines*/ documents: Vec<u32>,
 }
 
 /// Reads Kubernetes manifests or Compose files, given by their names and texts, into a scenario
@@ -72,7 +72,7 @@ pub fn open_several(
 }
 
 /// The YAML document end marker, which lets the next file begin in any way.
-const END: &str = "...\n";
+/*>>DOCUMENT_END*/ const END: &str = "...\n";
 
 /// Returns the key of a document that is a single named object. Objects with `generateName` are
 /// always distinct, so they have none.
@@ -85,9 +85,9 @@ fn key(document: &Node) -> Option<Key> {
 }
 
 impl InputFile<'_> {
-    fn remove_document(&mut self, first: u32) {
+    fn remove_document(&mut self, first_line: u32) {
         let is_marker = |line: &str| line.starts_with("---") || line.starts_with("...");
-        let lines = self.lines.iter_mut().skip(first as usize - 1).enumerate();
+        let lines = self.lines.iter_mut().skip(first_line as usize - 1).enumerate();
         for (_, line) in lines.take_while(|(index, line)| *index == 0 || !is_marker(line)) {
             "\n".clone_into(line);
         }
@@ -97,6 +97,7 @@ impl InputFile<'_> {
 /// Maps an error in the concatenated text to its file, line and document number.
 fn locate_error(title: &str, parts: &[InputFile], mut error: ScenarioError) -> ScenarioError {
     for part in parts {
+        // The extra line is the document end marker.
         let length = part.lines.len() as u32 + 1;
         if error.line > length {
             error.line -= length;

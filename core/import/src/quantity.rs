@@ -29,7 +29,7 @@ const SUFFIXES: [(&str, f64); 16] = [
 ];
 
 /// Parses a non-negative Kubernetes quantity.
-pub fn quantity(node: &Node) -> Result<f64, ReadError> {
+/*>>read_quantity*/ pub fn quantity(node: &Node) -> Result<f64, ReadError> {
     let value = match &node.value {
         Value::Unsigned(value) => *value as f64,
         Value::Negative(value) => *value as f64,

@@ -37,16 +37,16 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     let mut header = Vec::new();
     let mut jobs = Vec::new();
     let mut line = String::new();
-    let mut number = 0;
+    let mut line_number = 0;
     while lines.read_line(&mut line).map_err(incoming::scenario_error)? > 0 {
-        number += 1;
+        line_number += 1;
         let trimmed = line.trim();
         if let Some(comment) = trimmed.strip_prefix([';', '#']) {
             if header.len() < HEADER_LINES_MAX {
                 header.push(comment.trim().to_owned());
             }
         } else if !trimmed.is_empty() {
-            jobs.push(Job::read(number, &line)?);
+            jobs.push(Job::read(line_number, &line)?);
         }
         line.clear();
     }
@@ -74,7 +74,7 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
 }
 
 /// Returns the jobs that can be simulated, and adds notes that count the others.
-fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
+/*>>runnable_jobs*/ fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     let total = jobs.len();
     let mut note = |count: usize, description: &str| {
         if count > 0 {
@@ -203,11 +203,9 @@ fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
         let chars = word.chars().filter(|ch| !ch.is_whitespace());
         chars.map(|ch| ch.to_ascii_lowercase()).eq(key.chars().map(|ch| ch.to_ascii_lowercase()))
     };
-    let value = header
-        .iter()
-        .find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?
-        .1
-        .trim();
+    let (_, value) =
+header.iter().find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?;
+let value = value.trim();
     (!value.is_empty()).then_some(value)
 }
 
@@ -233,7 +231,11 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
     let mut submits: Vec<_> =
         jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
     submits.sort_unstable();
-    let has_ties = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
+    let has_ties = submits.windows(2).any(|pair| {
+let (time, class) = pair[0];
+let (next_time, next_class) = pair[1];
+time == next_time && class != next_class
+});
     let mut counts = BTreeMap::<_, usize>::new();
     submits.iter().for_each(|(_, class)| *counts.entry(*class).or_default() += 1);
     if has_ties && let Some(&first) = counts.keys().next() {
@@ -298,7 +300,8 @@ impl Classes {
             if let (Some(number), Some(name)) = (number, words.next())
                 && let Some(queue_name) = names.get_mut(&number)
             {
-                *queue_name = name.chars().take(40).collect();
+                const NAME_CHARS_MAX: usize = 40;
+*queue_name = name.chars().take(NAME_CHARS_MAX).collect();
             }
         }
         Self::Queues(names)

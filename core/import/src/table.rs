@@ -8,7 +8,7 @@
 //!
 //! A log may give a start and an end instead of a length. Arrivals that are dates, Unix times or
 //! times of day are relative to the earliest one (`survey.rs`). In `sacct` output (`slurm.rs`),
-//! steps and jobs that never started are omitted; `programs.rs` recognises other logs. Unknown
+//! steps and jobs that never started are omitted; `log_formats.rs` recognises other logs. Unknown
 //! headings can be mapped to columns (`map.rs`, `chooser.rs`).
 //!
 //! In errors, `column` is the 1-based index of the cell in its row, and `path` is the column's
@@ -57,7 +57,7 @@ pub use {
 
 /// The maximum size of a table exported from a course management system, in bytes.
 #[doc(hidden)]
-pub const EXPORT_MAX: usize = 4_000_000;
+/*>>COURSE_EXPORT_BYTES_MAX*/ pub const EXPORT_MAX: usize = 4_000_000;
 
 /// The tasks read from a table.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -96,7 +96,7 @@ pub fn sheet_note(name: &str) -> String {
 }
 
 /// The note added when the result cannot hold I/O bursts.
-pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU bursts are one";
+/*>>BURSTS_DROPPED_NOTE*/ pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU bursts are one";
 
 /// A table with the details that the released [`Table`] has no field for.
 #[doc(hidden)]
@@ -112,7 +112,7 @@ pub struct MappedTable {
 
 /// Reads a table, using the user's `map` to assign headings to columns.
 #[doc(hidden)]
-pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
+/*>>read_with_columns*/ pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
     let ParsedTable { mut table, last_note, additions, time_units, .. } = parse_table(text, map)?;
     table.notes.extend(last_note);
     Ok(MappedTable { table, additions, time_units })
@@ -125,7 +125,7 @@ pub(super) struct ParsedTable {
     pub kind: TableKind,
     pub time_units: Vec<f64>,
     /// The note that matters least, to go after those about the scenario.
-    pub last_note: Option<String>,
+    /*>>trailing_note*/ pub last_note: Option<String>,
 }
 
 /// The meaning of a table's rows.
@@ -144,7 +144,8 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     name_from_first_column(&mut sheet);
     let survey = Survey::from_sheet(&mut sheet);
     let mut notes = Notes::default();
-    sheet.rows().0.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.note_skipped(row));
+    let (rows_above_header, _) = sheet.rows();
+rows_above_header.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.note_skipped(row));
     notes.note_header(&sheet, &survey);
     if !sheet.columns.has("arrival") {
         notes.add("no column says when tasks arrive: all do at 0 s");
@@ -194,7 +195,7 @@ fn tasks(
     let mut priorities = Vec::new();
     let mut ids = BTreeMap::new();
     let mut last_job_id = String::new();
-    let mut rows = sheet.rows().1.peekable();
+    let mut rows = sheet.data_rows().peekable();
     while let Some(record) = rows.next() {
         let record = record.map_err(scenario_error)?;
         let row = Row { record: &record, columns: &sheet.columns, survey };
@@ -271,10 +272,10 @@ fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
 /// column has non-zero times, each row is a single job instead.
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
     let Some((index, _)) = sheet.columns.position_of("arrival") else { return true };
-    let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
+    let is_in_first_period = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
     let is_release = Heading::parse(&sheet.header[index]).word.starts_with("release");
     sheet.columns.has("phase")
-        || is_release && tasks.iter().all(is_first)
+        || is_release && tasks.iter().all(is_in_first_period)
         || tasks.iter().all(|task| task.arrival.0 == 0)
 }
 
@@ -289,12 +290,12 @@ fn name_from_first_column(sheet: &mut Sheet) {
 }
 
 /// Returns whether `row` is an Excel separator directive such as `sep=;`.
-fn is_excel_mark(row: &StringRecord) -> bool {
+/*>>is_separator_directive*/ fn is_excel_mark(row: &StringRecord) -> bool {
     row.get(0).is_some_and(|first| first.to_ascii_lowercase().starts_with("sep="))
 }
 
 /// Splits each task's `after` list at semicolons or commas, and replaces IDs with task names.
-fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
+/*>>resolve_predecessors*/ fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
     if tasks.iter().all(|task| task.after.is_empty()) {
         return;
     }

@@ -6,9 +6,9 @@ use switchyard_base::hint::{hint, short};
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
-/// Notes on the unused parts of a file, each with its number of occurrences.
+/// Notes on the parts of a file that are unused, approximated or assumed, each with its number of occurrences.
 #[derive(Debug, Default)]
-pub(super) struct Ignored(BTreeMap<String, u32>);
+/*>>ImportNotes*/ pub(super) struct Ignored(BTreeMap<String, u32>);
 
 impl Ignored {
     /// Records one occurrence of `note`.
@@ -17,7 +17,7 @@ impl Ignored {
     }
 
     /// Returns the notes, with a count after those that occurred more than once.
-    pub fn sentences(self) -> Vec<String> {
+    /*>>into_notes*/ pub fn sentences(self) -> Vec<String> {
         let sentence = |(note, times): (String, u32)| match times {
             1 => note,
             times => format!("{note} ({times} times)"),
@@ -26,7 +26,7 @@ impl Ignored {
     }
 }
 
-pub fn unexpected(node: &Node, expected: &str) -> ReadError {
+/*>>unexpected_value_error*/ pub fn unexpected(node: &Node, expected: &str) -> ReadError {
     let found = match &node.value {
         Value::Null => "nothing".to_owned(),
         Value::Bool(value) => value.to_string(),
@@ -41,7 +41,7 @@ pub fn unexpected(node: &Node, expected: &str) -> ReadError {
 }
 
 /// Returns the entries of a map. Null counts as an empty map.
-pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> {
+/*>>map_entries*/ pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> {
     match &node.value {
         Value::Map(pairs) => Ok(pairs),
         Value::Null => Ok(&[]),
@@ -50,7 +50,7 @@ pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> 
 }
 
 /// Returns the items of a list. Null counts as an empty list.
-pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
+/*>>list_items*/ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
     match &node.value {
         Value::List(items) => Ok(items),
         Value::Null => Ok(&[]),
@@ -68,7 +68,7 @@ pub fn read_each<'a, T>(
 }
 
 /// Reads a string. Numbers and booleans are converted, as most programs do.
-pub fn text(node: &Node) -> Result<String, ReadError> {
+/*>>read_string*/ pub fn text(node: &Node) -> Result<String, ReadError> {
     match &node.value {
         Value::Text(text) => Ok(text.to_string()),
         Value::Bool(value) => Ok(value.to_string()),
@@ -80,7 +80,7 @@ pub fn text(node: &Node) -> Result<String, ReadError> {
 }
 
 /// Reads an integer from 0 to `max`.
-pub fn whole_number(node: &Node, max: u32) -> Result<u32, ReadError> {
+/*>>read_u32*/ pub fn whole_number(node: &Node, max: u32) -> Result<u32, ReadError> {
     let expected = || unexpected(node, &format!("a whole number from 0 to {max}"));
     let value = match &node.value {
         Value::Unsigned(value) => *value,
@@ -91,7 +91,7 @@ pub fn whole_number(node: &Node, max: u32) -> Result<u32, ReadError> {
 }
 
 /// Reads a boolean.
-pub fn flag(node: &Node) -> Result<bool, ReadError> {
+/*>>read_bool*/ pub fn flag(node: &Node) -> Result<bool, ReadError> {
     match node.value {
         Value::Bool(value) => Ok(value),
         _ => Err(unexpected(node, "true or false")),
@@ -104,7 +104,7 @@ pub fn field<'n, 'a>(node: &'n Node<'a>, key: &str) -> Option<&'n Node<'a>> {
 }
 
 /// Reads the value of `key`, if it is present.
-pub fn read<'a, T>(
+/*>>read_optional*/ pub fn read<'a, T>(
     node: &Node<'a>,
     key: &str,
     read: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
@@ -113,7 +113,7 @@ pub fn read<'a, T>(
 }
 
 /// Reads the value of `key`, and fails if it is absent.
-pub fn required<'a, T>(
+/*>>read_required*/ pub fn required<'a, T>(
     node: &Node<'a>,
     key: &str,
     reader: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
@@ -122,7 +122,7 @@ pub fn required<'a, T>(
 }
 
 /// Reads a string that must be one of `choices`, and returns its associated value.
-pub fn one_of<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadError> {
+/*>>read_choice*/ pub fn one_of<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadError> {
     let word = text(node)?;
     let found = choices.iter().find(|(name, _)| *name == word);
     found.map(|(_, value)| *value).ok_or_else(|| {
@@ -136,7 +136,7 @@ pub fn one_of<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadErro
 }
 
 /// Reads labels from a map of strings or a list of `key=value` entries.
-pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
+/*>>read_label_map*/ pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
     match &node.value {
         Value::List(_) => Ok(read_each(node, text)?
             .into_iter()
@@ -158,7 +158,7 @@ pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
     }
 }
 
-/// Notes every key of a map that is not among `used`.
+/// Notes every key of a map that is not among `used`, except extension keys, which start with `x-`.
 pub(super) fn note_unused_keys(
     node: &Node,
     used: &[&str],

@@ -82,7 +82,7 @@ struct Workflow {
     tasks: Vec<TaskSpec>,
     nodes: Vec<NodeSpec>,
     /// The number of files in the workflow's specification.
-    files: usize,
+    /*>>file_count*/ files: usize,
     makespan: Option<f64>,
 }
 
@@ -102,7 +102,7 @@ struct TaskDescription {
 
 /// The measurements from a task's execution.
 #[derive(Clone, Copy, Default)]
-struct Run {
+/*>>TaskExecution*/ struct Run {
     seconds: Option<f64>,
     cores: Option<f64>,
 }

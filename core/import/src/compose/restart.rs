@@ -21,7 +21,7 @@ pub(super) fn docker_default() -> Restart {
 
 /// Parses a service's `restart`: a policy name, or `on-failure:N` with the maximum number of
 /// restarts, where 0 means unlimited.
-pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadError> {
+/*>>read_restart*/ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadError> {
     let name = match node.value {
         Value::Bool(false) => "no".to_owned(),
         _ => text(node)?,
@@ -56,7 +56,7 @@ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadErro
 }
 
 /// Parses `deploy.restart_policy`, which takes precedence over `restart`.
-pub(super) fn policy(
+/*>>read_restart_policy*/ pub(super) fn policy(
     node: &Node,
     restart: &mut Restart,
     ignored: &mut Ignored,

@@ -5,14 +5,14 @@ use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// Parses an integer from 0 to `max`.
-pub(super) fn integer(node: &Node, max: u32) -> Result<u32, ReadError> {
+/*>>parse_integer*/ pub(super) fn integer(node: &Node, max: u32) -> Result<u32, ReadError> {
     let Value::Text(text) = &node.value else { return tree::whole_number(node, max) };
     let parsed = text.trim().parse().ok().filter(|number| *number <= max);
     parsed.ok_or_else(|| unexpected(node, &format!("a whole number from 0 to {max}")))
 }
 
 /// Parses a boolean, including strings such as `yes` and `off`.
-pub(super) fn flag(node: &Node) -> Result<bool, ReadError> {
+/*>>parse_bool*/ pub(super) fn flag(node: &Node) -> Result<bool, ReadError> {
     let Value::Text(text) = &node.value else { return tree::flag(node) };
     match text.trim().to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "y" | "1" => Ok(true),
@@ -22,7 +22,7 @@ pub(super) fn flag(node: &Node) -> Result<bool, ReadError> {
 }
 
 /// Parses a duration such as `1m30s`, `500ms` or `2h5m`.
-pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
+/*>>parse_duration*/ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
     let invalid = || unexpected(node, "a length of time such as 1m30s or 500ms");
     let text = match &node.value {
         Value::Text(text) => text.trim(),
@@ -30,7 +30,7 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
         _ => return Err(invalid()),
     };
     let mut rest = text;
-    let mut sum = 0.0;
+    let mut total_seconds = 0.0;
     if rest == "0" {
         return Ok(Duration::ZERO);
     }
@@ -55,9 +55,9 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
         let (unit, seconds) =
             units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(invalid)?;
         rest = &rest[unit.len()..];
-        sum += number * seconds;
+        total_seconds += number * seconds;
     }
-    Duration::from_secs_f64(sum).filter(|time| time.0 <= LONGEST).ok_or_else(invalid)
+    Duration::from_secs_f64(total_seconds).filter(|time| time.0 <= LONGEST).ok_or_else(invalid)
 }
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ impl Variables {
     }
 
     /// Sets a variable, unless it already has a value.
-    pub fn set(&mut self, name: &str, value: String) {
+    /*>>set_if_absent*/ pub fn set(&mut self, name: &str, value: String) {
         self.values.entry(name.to_owned()).or_insert(value);
     }
 
@@ -120,7 +120,7 @@ impl Variables {
         }
     }
 
-    fn expand(&mut self, text: &str, depth: u32) -> String {
+    fn expand(&mut self, text: &str, depth_left: u32) -> String {
         let mut out = String::new();
         let mut rest = text;
         while let Some(start) = rest.find('$') {
@@ -135,11 +135,11 @@ impl Variables {
                 // Without a closing brace, the rest of the text is not expanded.
                 let Some(end) = closing_brace(inner) else { break };
                 let name = name_of(inner);
-                let value = (!name.is_empty() && depth > 0)
-                    .then(|| self.expand_braced(name, &inner[name.len()..end], depth));
+                let value = (!name.is_empty() && depth_left > 0)
+                    .then(|| self.expand_braced(name, &inner[name.len()..end], depth_left));
                 match value.flatten() {
                     Some(value) => out.push_str(&value),
-                    None => out.push_str(&rest[start..start + end + 3]),
+                    None => out.push_str(&rest[start..start + end + "${}".len()]),
                 }
                 rest = &inner[end + 1..];
                 continue;
@@ -157,7 +157,7 @@ impl Variables {
 
     /// Expands `${name...}`, where `rest` follows the name. Returns `None` if `rest` is not valid
     /// Compose syntax.
-    fn expand_braced(&mut self, name: &str, rest: &str, depth: u32) -> Option<String> {
+    fn expand_braced(&mut self, name: &str, rest: &str, depth_left: u32) -> Option<String> {
         if rest.is_empty() {
             return Some(self.value(name));
         }
@@ -169,10 +169,10 @@ impl Variables {
         let is_set = self.get(name).is_some_and(|value| !(empty_is_unset && value.is_empty()));
         match (operator.as_bytes()[0], is_set) {
             (b'-' | b'?', true) => Some(self.value(name)),
-            (b'-', false) | (b'+', true) => Some(self.expand(operand, depth - 1)),
+            (b'-', false) | (b'+', true) => Some(self.expand(operand, depth_left - 1)),
             (b'+', false) => Some(String::new()),
             (b'?', false) => {
-                let message = self.expand(operand, depth - 1);
+                let message = self.expand(operand, depth_left - 1);
                 self.required.insert(name.to_owned(), message);
                 Some(String::new())
             }
@@ -191,7 +191,7 @@ impl Variables {
 }
 
 /// Returns the variable name at the start of `text`, or an empty string.
-fn name_of(text: &str) -> &str {
+/*>>leading_name*/ fn name_of(text: &str) -> &str {
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(text.len());
     if text.starts_with(|c: char| c.is_ascii_digit()) { "" } else { &text[..end] }
 }

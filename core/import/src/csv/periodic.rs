@@ -17,7 +17,7 @@ use switchyard_scenario::{
 const JOBS_MAX: f64 = 100_000.0;
 
 /// Returns the end time of the run. Adds notes about it and about the assumed deadlines.
-pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
+/*>>end_time*/ pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
     let hyperperiod =
         periods().fold(1, |lcm: u64, period| (lcm / gcd(lcm, period)).saturating_mul(period));
@@ -86,8 +86,8 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
         task.deadline = task.deadline.or(task.period);
         sources.extend(task.period.map(|every| later_jobs(task, class, every)));
     }
-    let first = tasks.first_mut().and_then(|task| task.class.take()).unwrap_or_default();
-    sources[0] = Source::from_tasks(first, tasks);
+    let first_class = tasks.first_mut().and_then(|task| task.class.take()).unwrap_or_default();
+    sources[0] = Source::from_tasks(first_class, tasks);
     Ok(sources)
 }
 

@@ -23,7 +23,7 @@ const LEGACY_LABELS: [(&str, &str); 5] = [
 
 /// Adds the default kubelet labels that are not set yet. If a label has a deprecated and a current
 /// key, also adds the missing one.
-pub fn label_as_kubelet(labels: &mut Labels) {
+/*>>add_kubelet_labels*/ pub fn label_as_kubelet(labels: &mut Labels) {
     let copy = |labels: &mut Labels, from: &str, to: &str| {
         if !labels.contains_key(to)
             && let Some(value) = labels.get(from).cloned()
@@ -32,8 +32,8 @@ pub fn label_as_kubelet(labels: &mut Labels) {
         }
     };
     LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, older, newer));
-    for (key, values) in KUBELET_LABELS {
-        labels.entry(key.to_owned()).or_insert_with(|| values[0].to_owned());
+    for (key, [default, _]) in KUBELET_LABELS {
+labels.entry(key.to_owned()).or_insert_with(|| default.to_owned());
     }
     LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, newer, older));
 }
@@ -47,11 +47,11 @@ pub fn canonical_key(key: &str) -> &str {
 pub fn is_default_label(key: &str, value: &str) -> bool {
     KUBELET_LABELS
         .iter()
-        .any(|(candidate, values)| *candidate == canonical_key(key) && values[0] == value)
+        .any(|(candidate, [default, _])| *candidate == canonical_key(key) && *default == value)
 }
 
 /// Returns a possible value of the kubelet label `key` that is not among `excluded`.
-pub fn other_value(key: &str, excluded: &[String]) -> Option<String> {
+/*>>label_value_not_in*/ pub fn other_value(key: &str, excluded: &[String]) -> Option<String> {
     let (_, values) =
         KUBELET_LABELS.iter().find(|(candidate, _)| *candidate == canonical_key(key))?;
     values

@@ -1,12 +1,7 @@
 //! Generates machines with the labels that services require, so that every service can be
 //! scheduled.
 //!
-//! There are three identical machines, or more if a service has anti-affinity to itself. The labels
-//! that each service requires are added to every machine, unless the machine has conflicting labels
-//! or would no longer match an earlier service. If no machine can accept them, new machines are
-//! added. Finally, all machines get the topology labels used by affinity and spread rules, such as
-//! zones. If containers are already bound to nodes that no file describes, those nodes are the
-//! initial machines.
+//! There are three identical machines, or more if the number of pods, a service's anti-affinity to itself or its `min_domains` requires it. If no machine has the labels that a service requires, they are added to every machine, unless the machine has conflicting labels or would no longer match an earlier service. If no machine can accept them, new machines are added. Finally, all machines get the topology labels used by affinity and spread rules, such as zones. If containers are already bound to nodes that no file describes, those nodes are the initial machines.
 
 use super::NODE_COUNT;
 use super::labels::{Labels, canonical_key, label_as_kubelet, other_value};
@@ -44,7 +39,7 @@ impl Machine {
 
     /// Returns whether the machine matches at least one of the node selector `terms`, or `terms` is
     /// empty.
-    pub fn meets(&self, terms: &[Match]) -> bool {
+    /*>>matches_terms*/ pub fn meets(&self, terms: &[Match]) -> bool {
         terms.is_empty()
             || terms
                 .iter()
@@ -93,7 +88,7 @@ impl Machine {
 }
 
 /// Generates machines on which all `services` can be scheduled.
-pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
+/*>>generate_machines*/ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
     let mut machines = unlabelled(services);
     let mut earlier_requirements: Vec<Vec<Match>> = Vec::new();
     for service in services {
@@ -147,14 +142,14 @@ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
 
 /// Returns the initial, unlabelled machines: those to which containers are already bound, or else
 /// enough for all containers.
-fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
+/*>>initial_machines*/ fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
     let names: BTreeSet<&String> = services.iter().flat_map(|service| &service.placed_on).collect();
     if !names.is_empty() {
         let named = names.into_iter().filter(|name| !name.is_empty()).enumerate();
         return named.map(|(index, name)| Machine::new(index, Some(name.clone()))).collect();
     }
     let containers: usize = services.iter().map(|service| usize::from(service.replicas)).sum();
-    // A Kubernetes node runs at most 110 pods.
+    // Plan for 100 pods per machine, since a Kubernetes node runs at most 110.
     let needed_for_pods =
         u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
     let count = services
@@ -236,7 +231,7 @@ fn required_terms(service: &ServiceSpec) -> Vec<Match> {
 
 /// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread
 /// constraints.
-fn anti_affinity_count(service: &ServiceSpec) -> u16 {
+/*>>min_machine_count*/ fn anti_affinity_count(service: &ServiceSpec) -> u16 {
     let hard =
         service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
     let domains = hard.filter_map(|spread| spread.min_domains).max().unwrap_or(0);

@@ -13,7 +13,7 @@ use switchyard_base::yaml::ReadError;
 
 /// The meaning of an edge `a -> b`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Arrows {
+/*>>EdgeMeaning*/ pub(crate) enum Arrows {
     /// Task `a` runs before task `b`.
     RunsBefore,
     /// Task `a` depends on task `b`, so `b` runs first.
@@ -21,7 +21,7 @@ pub(crate) enum Arrows {
 }
 
 /// The graph attribute that sets the meaning of the edges.
-const KEY: &str = "arrows";
+/*>>ARROWS_ATTRIBUTE*/ const KEY: &str = "arrows";
 
 /// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to
 /// the user.
@@ -63,18 +63,18 @@ fn dependency_tool(graph: &Graph) -> Option<&'static str> {
         });
         !graph.vertices.is_empty() && 2 * labels.count() > graph.vertices.len()
     };
-    let is_petgraph = || {
+    let is_cargo_depgraph = || {
         let has_numeric_ids = graph
             .vertices
             .iter()
             .enumerate()
             .all(|(index, vertex)| vertex.name == index.to_string());
-        let is_member = |vertex: &super::Vertex| {
+        let is_workspace_member = |vertex: &super::Vertex| {
             vertex.attributes.get("shape").is_some_and(|(shape, _)| shape == "box")
         };
         has_numeric_ids
             && name.is_empty()
-            && graph.vertices.first().is_some_and(is_member)
+            && graph.vertices.first().is_some_and(is_workspace_member)
             && graph.attributes.is_empty()
     };
     if runs_before(graph) {
@@ -92,10 +92,11 @@ fn dependency_tool(graph: &Graph) -> Option<&'static str> {
     } else if name == "systemd" {
         Some("systemd")
     } else if name.matches(':').count() >= 3 {
-        Some("Maven")
+        // Maven names its graph `group:artifact:packaging:version`.
+Some("Maven")
     } else if name.contains("depend") || ["gomodgraph", "godep"].contains(&name.as_str()) {
         Some("a graph of dependencies")
-    } else if is_petgraph() {
+    } else if is_cargo_depgraph() {
         Some("cargo depgraph")
     } else if has_attribute("rankdir", "RL") {
         // A graph is drawn from right to left so that the targets of its arrows are read first.
@@ -106,7 +107,7 @@ fn dependency_tool(graph: &Graph) -> Option<&'static str> {
 }
 
 /// Returns whether `graph` comes from a tool that draws edges in execution order.
-fn runs_before(graph: &Graph) -> bool {
+/*>>is_in_execution_order*/ fn runs_before(graph: &Graph) -> bool {
     let attribute = |key: &str| graph.attributes.get(key).map_or("", |(value, _)| value.as_str());
     let is_numbered =
         |name: &str| name.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok());

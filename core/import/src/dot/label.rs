@@ -4,7 +4,7 @@ use super::parser::{Graph, Vertex};
 use std::collections::BTreeSet;
 
 /// Returns a unique name for each vertex. Repeated labels get a number appended.
-pub(super) fn names(graph: &Graph) -> Vec<String> {
+/*>>unique_names*/ pub(super) fn names(graph: &Graph) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut counts = std::collections::BTreeMap::new();
     let name = |vertex: &Vertex| {
@@ -39,7 +39,7 @@ fn display_name(vertex: &Vertex, graph: &str) -> String {
 /// Expands the escapes in `label`: `\N` is the vertex name, `\G` the graph name, and `\n`, `\l` and
 /// `\r` end a line. A record label, such as `{<in> align|{reads|index}}`, yields the text of its
 /// fields without their ports.
-fn unescaped(label: &str, vertex: &str, graph: &str, is_record: bool) -> String {
+/*>>unescape*/ fn unescaped(label: &str, vertex: &str, graph: &str, is_record: bool) -> String {
     let mut text = String::with_capacity(label.len());
     let mut in_port = false;
     let mut chars = label.chars();
@@ -79,6 +79,7 @@ pub(super) fn html_text(html: &str) -> String {
         let (end, replacement) = if rest.starts_with('<') {
             (rest.find('>').map_or(rest.len(), |end| end + 1), Some(' '))
         } else {
+            // An entity has at most 10 bytes, so a later semicolon does not belong to this `&`.
             match rest.find(';').filter(|end| *end < 10) {
                 Some(end) => (end + 1, entity(&rest[1..end])),
                 None => (1, Some('&')),
@@ -90,7 +91,7 @@ pub(super) fn html_text(html: &str) -> String {
     text + rest
 }
 
-fn entity(name: &str) -> Option<char> {
+/*>>decode_entity*/ fn entity(name: &str) -> Option<char> {
     match name {
         "lt" => Some('<'),
         "gt" => Some('>'),

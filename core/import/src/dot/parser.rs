@@ -10,7 +10,7 @@ use switchyard_scenario::TASKS;
 /// The maximum nesting depth of subgraphs.
 const DEPTH_MAX: usize = 64;
 /// The maximum number of edges. An edge between two subgraphs counts once per pair of vertices.
-const ARROWS_MAX: usize = 1_000_000;
+/*>>EDGES_MAX*/ const ARROWS_MAX: usize = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct Graph {
@@ -47,8 +47,8 @@ struct Parser<'a> {
     /// The lookahead token, which has been peeked at but not consumed.
     next: Option<(Token, Mark)>,
     graph: Graph,
-    positions: BTreeMap<String, usize>,
-    arrows: usize,
+    /*>>vertex_indices*/ positions: BTreeMap<String, usize>,
+    /*>>edge_count*/ arrows: usize,
     /// The indices of the vertices in a legend subgraph.
     legend: BTreeSet<usize>,
 }
@@ -89,7 +89,7 @@ struct Block {
 /// far.
 #[derive(Default)]
 struct Chain {
-    ends: Vec<BTreeSet<usize>>,
+    /*>>endpoints*/ ends: Vec<BTreeSet<usize>>,
 }
 
 impl<'a> Parser<'a> {

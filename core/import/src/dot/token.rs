@@ -6,18 +6,17 @@ use switchyard_base::yaml::{Mark, ReadError};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
-    /// An identifier: a bare word, a number, a quoted string or HTML. `plain` is set for bare
-    /// words, which alone can be keywords.
-    Name { text: String, plain: bool },
+    /// An identifier: a bare word, a number, a quoted string or HTML. Only bare words can be keywords.
+    Name { text: String, /*>>is_bare*/ plain: bool },
     /// The directed edge operator `->`.
     Arrow,
     /// The undirected edge operator `--`.
-    Line,
+    /*>>UndirectedEdge*/ Line,
     /// One of `{ } [ ] = ; , : +`
     Punctuation(char),
 }
 
-pub(super) struct Tokens<'a> {
+/*>>Lexer*/ pub(super) struct Tokens<'a> {
     text: &'a str,
     /// The byte offset of the first unread character.
     offset: usize,
@@ -25,7 +24,7 @@ pub(super) struct Tokens<'a> {
     /// The number of characters read on the current line.
     column: u32,
     /// Whether only whitespace has been read on the current line.
-    blank: bool,
+    /*>>is_line_blank*/ blank: bool,
 }
 
 impl<'a> Tokens<'a> {
@@ -86,7 +85,7 @@ impl<'a> Tokens<'a> {
     }
 
     /// Skips whitespace, comments and preprocessor lines.
-    fn skip(&mut self) -> Result<(), ReadError> {
+    /*>>skip_trivia*/ fn skip(&mut self) -> Result<(), ReadError> {
         loop {
             let rest = &self.text[self.offset..];
             let blank = rest.len() - rest.trim_start().len();

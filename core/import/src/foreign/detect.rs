@@ -1,4 +1,4 @@
-//! Recognises a [`ForeignFile`] by its beginning, which may end in the middle of a value.
+//! Recognises an [`UnsupportedFormat`] by its beginning, which may end in the middle of a value.
 //!
 //! A match refuses the file, so each rule needs the structure of its format. A scenario, a manifest
 //! or a history may well quote a log line or carry a trace ID.
@@ -29,7 +29,7 @@ const JSON_KEYS: &[(ForeignFile, &[&str])] = &[
     (ForeignFile::AccessLog, &["remote_addr", "status"]),
     (ForeignFile::AccessLog, &["request_time", "status"]),
 ];
-/// Keys that identify the supported JSON formats, whose values may contain any other key.
+/// Keys that identify the supported JSON formats, whose values may contain any other key. `f` is the function of an operation in a Jepsen history.
 const NATIVE_KEYS: [&str; 6] =
     ["apiVersion", "workflow", "workload", "services", "switchyard_recording", "f"];
 
@@ -143,9 +143,9 @@ fn detect_metrics(lines: &[&str]) -> Option<ForeignFile> {
                 .iter()
                 .any(|kind| line.ends_with(kind))
     };
-    let has_mark =
+    let has_type_or_label =
         lines.iter().any(|line| is_type(line)) || samples.iter().any(|line| line.contains("=\""));
-    (has_mark && !samples.is_empty() && samples.iter().all(|line| is_sample(line)))
+    (has_type_or_label && !samples.is_empty() && samples.iter().all(|line| is_sample(line)))
         .then_some(ForeignFile::Prometheus)
 }
 

@@ -143,6 +143,7 @@ impl Admission {
         pod: &mut AdmittedPod,
     ) -> Option<Denial> {
         let name = spec.priority_class.as_str();
+        // The class's priority, and whether it never preempts. Kubernetes has two classes built in.
         let class = match name {
             "system-cluster-critical" => Some((2_000_000_000, false)),
             "system-node-critical" => Some((2_000_001_000, false)),
@@ -226,11 +227,11 @@ impl Admission {
     }
 
     /// Returns whether `classes` can be taken as the cluster's complete list of that kind.
-    fn has_all(&self, classes: &[Class]) -> bool {
+    /*>>is_complete_list*/ fn has_all(&self, classes: &[Class]) -> bool {
         !self.is_partial && !classes.is_empty()
     }
 }
 
-fn find<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
+/*>>find_class*/ fn find<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
     classes.iter().rfind(|class| class.name == name).map(|class| &class.template)
 }

@@ -26,7 +26,7 @@ pub struct NamedContainer {
 
 /// The containers of a pod, and its pod-level resources.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Amounts {
+/*>>PodResources*/ pub struct Amounts {
     /// The main containers, followed by the init containers.
     pub containers: Vec<NamedContainer>,
     pub pod_level: Option<Container>,
@@ -118,8 +118,7 @@ impl Amounts {
             })
     }
 
-    /// Adds the containers to `pod`. Returns their total requests and limits, excluding the pod
-    /// overhead.
+    /// Adds the containers to `pod`, without their limits. Returns the pod's effective requests and limits, excluding overhead: the sum over main containers and sidecars, or an init container's or the pod-level amount if that is larger.
     pub fn apply_to_template(&self, pod: &mut PodTemplate) -> Container {
         let mut sidecars = Container::default();
         let mut total = Container::default();
@@ -184,7 +183,7 @@ fn resources(node: &Node) -> Result<Container, ReadError> {
     })
 }
 
-pub(super) fn merge(into: &mut Container, other: &Container, combine: fn(i64, i64) -> i64) {
+/*>>merge_resources*/ pub(super) fn merge(into: &mut Container, other: &Container, combine: fn(i64, i64) -> i64) {
     for (target, source) in
         [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)]
     {

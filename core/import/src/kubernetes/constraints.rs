@@ -41,7 +41,7 @@ pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &
     }
 }
 
-pub fn expressions(selector: &Selector) -> Match {
+/*>>selector_expressions*/ pub fn expressions(selector: &Selector) -> Match {
     let expression = |(key, operator, values): (&str, _, _)| {
         let operator = match operator {
             kube::Operator::In => Operator::In,
@@ -61,12 +61,12 @@ pub fn scenario_taint(taint: &kube::Taint) -> Taint {
 }
 
 /// Returns an expression that requires the label `key` to have one of `values`.
-pub fn one_of(key: &str, values: Vec<String>) -> Expression {
+/*>>label_in*/ pub fn one_of(key: &str, values: Vec<String>) -> Expression {
     Expression { key: key.to_owned(), values, ..Expression::default() }
 }
 
 /// Adds an anti-affinity rule so that no two containers of `service` share a node.
-pub fn add_anti_affinity(service: &mut ServiceSpec) {
+/*>>add_self_anti_affinity*/ pub fn add_anti_affinity(service: &mut ServiceSpec) {
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
     let selector = labels.into_iter().map(|(key, value)| one_of(&key, vec![value])).collect();
@@ -75,7 +75,7 @@ pub fn add_anti_affinity(service: &mut ServiceSpec) {
 
 /// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it
 /// needs the port exclusively.
-fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
+/*>>add_host_ports*/ fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
     // The number of generated machines depends on each service's anti-affinity to itself, so use
     // that form if there are no nodes.

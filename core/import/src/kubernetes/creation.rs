@@ -16,7 +16,7 @@ use switchyard_base::hint::short;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
 
 pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
-    let existing = services.iter().flat_map(|placed| &placed.converted.existing_pods);
+    let existing = services.iter().flat_map(|service| &service.converted.existing_pods);
     quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
     if !quotas.is_empty() {
         cx.ignored
@@ -30,8 +30,7 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
     }
 }
 
-/// Splits the unscheduled replicas into a second service if they differ from the scheduled ones,
-/// because all containers of a service are identical.
+/// Splits the unscheduled replicas into a second service if they are blocked from scheduling or (except in a job) have other requests, because all containers of a service are identical. If all replicas are blocked, makes the service itself unschedulable and returns `None`. Daemons are never split.
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
     let ConvertedService { service, next_pod, existing_pods, is_held, .. } = converted;
     let placed = service.placed_on.len() as u16;
@@ -46,6 +45,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
     };
     set_demand(
         &mut unplaced,
+        // The pending pods come after the bound ones, if there are any.
         existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending),
     );
     if *is_held {

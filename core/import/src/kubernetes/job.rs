@@ -13,12 +13,12 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
 
 /// The API group of Volcano jobs.
-pub const VOLCANO: &str = "batch.volcano.sh";
+/*>>VOLCANO_GROUP*/ pub const VOLCANO: &str = "batch.volcano.sh";
 /// The default `backoffLimit` of a Job in Kubernetes.
 const DEFAULT_BACKOFF_LIMIT: u32 = 6;
 
 /// Converts a job-like object to services. Returns `None` for other kinds.
-pub fn workload(
+/*>>convert_job_workload*/ pub fn workload(
     object: &Object,
     cx: &mut Context,
 ) -> Result<Option<Vec<ConvertedService>>, ReadError> {

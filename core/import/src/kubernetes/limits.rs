@@ -121,7 +121,7 @@ impl LimitRangeItem {
 
 /// Returns a denial if a container's request exceeds its limit, which can happen when the limit is
 /// a default.
-pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
+/*>>request_above_limit_denial*/ pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
     amounts.containers.iter().find_map(|container| {
         let Container { requests, limits, .. } = &container.amounts;
         let (name, limit) =

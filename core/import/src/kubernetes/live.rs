@@ -42,7 +42,7 @@ pub struct Cluster<'o, 'n, 'a> {
     /// The pods whose owner is not in the file, grouped by owner.
     pub orphans: BTreeMap<Key, Vec<Pod<'o, 'n, 'a>>>,
     /// The number of finished pods and jobs.
-    pub finished: usize,
+    /*>>finished_count*/ pub finished: usize,
 }
 
 /// A pod that exists in the cluster.
@@ -66,7 +66,8 @@ impl Pod<'_, '_, '_> {
     }
 
     fn revision(&self) -> Option<&str> {
-        [REVISION_LABEL, PER_POD_LABELS[2]]
+        let [_, _, controller_revision_label] = PER_POD_LABELS;
+[REVISION_LABEL, controller_revision_label]
             .iter()
             .find_map(|key| text_at(self.object.node, &["metadata", "labels", key]))
     }
@@ -123,7 +124,10 @@ pub fn group_by_owner<'o, 'n, 'a>(
         match &owners[index] {
             None if field(object.node, "status").is_none() => {}
             None if pod.node.is_none() && at(object.node, &["status", "phase"]).is_none() => {}
-            None => cluster.roots[root_indices[&index]].1.push(pod),
+            None => {
+let (_, pods) = &mut cluster.roots[root_indices[&index]];
+pods.push(pod);
+}
             Some(owner) => {
                 match controllers
                     .get(owner)
@@ -132,7 +136,8 @@ pub fn group_by_owner<'o, 'n, 'a>(
                 {
                     Some(controller) => {
                         if let Some(root_index) = root_indices.get(&controller) {
-                            cluster.roots[*root_index].1.push(pod);
+                            let (_, pods) = &mut cluster.roots[*root_index];
+pods.push(pod);
                         }
                     }
                     None => cluster
@@ -162,7 +167,7 @@ pub fn makes_pods(object: &Object) -> bool {
 fn has_finished(object: &Object) -> Result<bool, ReadError> {
     let metadata = field(object.node, "metadata");
     let status = field(object.node, "status");
-    let is_true = |condition: &Node| {
+    let is_terminal_condition = |condition: &Node| {
         let has_field = |key, expected| matches!(condition.get(key).map(|node| &node.value), Some(Value::Text(text)) if text == expected);
         (has_field("type", "Complete") || has_field("type", "Failed"))
             && has_field("status", "True")
@@ -175,7 +180,7 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
         }
         "Job" => match status.and_then(|status| field(status, "conditions")) {
             Some(conditions) => {
-                items(conditions).map_err(|error| object.locate(error))?.iter().any(is_true)
+                items(conditions).map_err(|error| object.locate(error))?.iter().any(is_terminal_condition)
             }
             None => false,
         },
@@ -185,7 +190,7 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
 
 /// Returns whether other objects make `object` redundant: it is an old ReplicaSet with no replicas,
 /// or a job with several roles whose dependents are in the file.
-fn is_replaced(object: &Object, owner_keys: &BTreeSet<&Key>) -> bool {
+/*>>is_redundant*/ fn is_replaced(object: &Object, owner_keys: &BTreeSet<&Key>) -> bool {
     let replicas = || {
         field(object.node, "spec")
             .and_then(|spec| spec.get("replicas"))
@@ -219,7 +224,7 @@ fn controller_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, R
     Ok(Key { name, ..owner.clone() })
 }
 
-/// Binds the containers of a service to the nodes of its existing `pods`.
+/// Binds the containers of a service to the nodes of its existing `pods`, and adopts their requests. Also sets the replicas of a Job or CronJob to the pods that have yet to finish.
 pub fn place_existing_pods(
     converted: &mut ConvertedService,
     object: &Object,
@@ -286,7 +291,8 @@ fn adopt_pod_demands(
         }
         converted.existing_pods.push((pod, group.len()));
     }
-    set_demand(&mut converted.service, &converted.existing_pods[0].0);
+    let (representative, _) = &converted.existing_pods[0];
+set_demand(&mut converted.service, representative);
     Ok(())
 }
 

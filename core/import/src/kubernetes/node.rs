@@ -14,7 +14,7 @@ use switchyard_base::yaml::ReadError;
 use switchyard_scenario::NodeSpec;
 
 /// The taint of a cordoned node, which accepts no new pods.
-pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
+/*>>UNSCHEDULABLE_TAINT*/ pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
 /// Parses a Node object into the scheduler's type, omitting its images.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
@@ -56,7 +56,7 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
 
 /// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods
 /// refer to its name and taints.
-pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
+/*>>convert_node*/ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
     defaults::label_as_kubelet(&mut node.labels);
     let amounts = scenario_amounts(

@@ -29,7 +29,7 @@ pub struct Object<'n, 'a> {
 
 /// The identity of an object: namespace, kind and name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Key {
+/*>>ObjectKey*/ pub struct Key {
     pub namespace: String,
     pub kind: String,
     pub name: String,
@@ -37,7 +37,7 @@ pub struct Key {
 
 impl Object<'_, '_> {
     /// Prefixes the path of `error` with this object's path in the file.
-    pub fn locate(&self, error: ReadError) -> ReadError {
+    /*>>locate_error*/ pub fn locate(&self, error: ReadError) -> ReadError {
         locate(&self.path, error)
     }
 
@@ -102,7 +102,7 @@ impl Object<'_, '_> {
 }
 
 /// Returns all objects in `documents`.
-pub fn objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>, ReadError> {
+/*>>find_objects*/ pub fn objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>, ReadError> {
     let mut found = Vec::new();
     for (index, document) in documents.iter().enumerate() {
         let mut path =

@@ -6,14 +6,14 @@ use std::collections::BTreeMap;
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// Replaces `${NAME}` and `${{NAME}}` in `document`, if it is a Template.
-pub fn fill(document: &mut Node) -> Result<(), ReadError> {
+/*>>substitute*/ pub fn fill(document: &mut Node) -> Result<(), ReadError> {
     let is_template = matches!(document.get("kind").map(|kind| &kind.value), Some(Value::Text(kind)) if kind == "Template");
     let Some(parameters) = field(document, "parameters").filter(|_| is_template) else {
         return Ok(());
     };
     let parameter = |node: &Node| {
         let value = read(node, "value", text)?;
-        // A parameter that would be generated at random uses its name as a placeholder.
+        // A parameter without a value, such as one generated at random, uses its lower-case name as a placeholder.
         let name = required(node, "name", text)?;
         Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
     };
@@ -25,7 +25,7 @@ pub fn fill(document: &mut Node) -> Result<(), ReadError> {
     Ok(())
 }
 
-fn fill_in(node: &mut Node, values: &BTreeMap<String, String>) {
+/*>>substitute_values*/ fn fill_in(node: &mut Node, values: &BTreeMap<String, String>) {
     match &mut node.value {
         Value::List(items) => items.iter_mut().for_each(|item| fill_in(item, values)),
         Value::Map(pairs) => pairs.iter_mut().for_each(|pair| fill_in(&mut pair.node, values)),

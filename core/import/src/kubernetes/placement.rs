@@ -14,7 +14,7 @@ pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecut
 pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns a pod template that holds only the scheduling constraints of `spec`.
-pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
+/*>>read_scheduling_constraints*/ pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
         node_selector: read(spec, "nodeSelector", labels)?.unwrap_or_default(),
         tolerations: tolerations(spec)?,
@@ -41,7 +41,7 @@ pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     Ok(pod)
 }
 
-pub fn selector(node: &Node) -> Result<Selector, ReadError> {
+/*>>read_label_selector*/ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
     selector_without(node, &|_| false)
 }
 
@@ -87,7 +87,7 @@ fn requirement(node: &Node) -> Result<Requirement, ReadError> {
     }
 }
 
-pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
+/*>>read_node_terms*/ pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
     read_list(node, "nodeSelectorTerms", node_term)
 }
 
@@ -116,6 +116,7 @@ fn preferred<T>(
 ) -> Result<Vec<Weighted<T>>, ReadError> {
     read_list(node, PREFERRED_AFFINITY, |entry| {
         Ok(Weighted {
+            // Kubernetes allows weights up to 100.
             weight: required(entry, "weight", |value| whole_number(value, 100))? as i32,
             term: required(entry, key, term)?,
         })
@@ -146,7 +147,7 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
     })
 }
 
-pub(super) fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
+/*>>read_tolerations*/ pub(super) fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
     read_list(node, "tolerations", toleration)
 }
 
@@ -166,7 +167,7 @@ fn toleration(node: &Node) -> Result<Toleration, ReadError> {
     })
 }
 
-pub(super) fn taint(node: &Node) -> Result<Taint, ReadError> {
+/*>>read_taint*/ pub(super) fn taint(node: &Node) -> Result<Taint, ReadError> {
     Ok(Taint {
         key: required(node, "key", text)?,
         value: read(node, "value", text)?.unwrap_or_default(),

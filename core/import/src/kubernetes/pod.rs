@@ -21,14 +21,14 @@ pub struct ConvertedService {
     pub spec: PodSpec,
     /// The admission result for the next pod that the workload would create.
     pub next_pod: AdmittedPod,
-    /// The pods that already exist, as pairs of a representative pod and a count.
+    /// The pods that already exist, as pairs of a representative pod and a count. Bound pods come before pending ones.
     pub existing_pods: Vec<(AdmittedPod, usize)>,
     /// Whether a scheduling gate or a volume prevents the pods from being scheduled.
-    pub is_held: bool,
+    /*>>is_scheduling_blocked*/ pub is_held: bool,
 }
 
 /// Pod keys that are not reported as unused, because they are read or do not affect scheduling.
-const KEYS: &[&str] = &[
+/*>>POD_KEYS*/ const KEYS: &[&str] = &[
     "affinity",
     "automountServiceAccountToken",
     "containers",
@@ -118,7 +118,7 @@ const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
 ];
 
 /// Converts a Pod or pod template to a service. `node` is the map that contains `spec`.
-pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+/*>>convert_pod*/ pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     from_spec(name, node, read_spec(node, cx)?, cx)
 }
 
@@ -135,7 +135,7 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
 }
 
 /// Converts `spec`, which was parsed from `node`, to a service.
-pub fn from_spec(
+/*>>convert_pod_spec*/ pub fn from_spec(
     name: String,
     node: &Node,
     spec: PodSpec,
@@ -155,7 +155,7 @@ pub fn from_spec(
 
 /// Returns whether a pending Pod waits for something that is not simulated: a scheduling gate, or a
 /// volume mentioned in the scheduler's message.
-pub fn is_held(pod: &Node) -> bool {
+/*>>is_scheduling_blocked*/ pub fn is_held(pod: &Node) -> bool {
     let message = condition(pod, "PodScheduled")
         .filter(|scheduled| !is_condition_true(scheduled))
         .and_then(|scheduled| text_at(scheduled, &["message"]));
@@ -164,7 +164,7 @@ pub fn is_held(pod: &Node) -> bool {
 }
 
 /// Copies the requests, priority and preemption policy of `pod` to `service`.
-pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
+/*>>set_requests_and_priority*/ pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
     service.requests = scenario_amounts(&mut pod.charge.requests());
     service.priority = pod.template.priority;
     service.preempts = !pod.template.never_preempts;

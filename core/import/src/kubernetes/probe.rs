@@ -7,7 +7,7 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::Health;
 
 /// Returns the probes under `key` in the containers of a pod's `spec`.
-pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
+/*>>read_probes*/ pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
     Ok(read_list(spec, "containers", |container| read(container, key, probe))?
         .into_iter()
         .flatten()
@@ -15,14 +15,14 @@ pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
 }
 
 /// Returns the probe that passes last, since a pod is ready only when all its containers are.
-pub fn slowest(probes: Vec<Health>) -> Option<Health> {
+/*>>slowest_probe*/ pub fn slowest(probes: Vec<Health>) -> Option<Health> {
     let time = |check: &Health| {
         check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1)
     };
     probes.into_iter().max_by_key(time)
 }
 
-/// Parses a probe. The first check runs after the initial delay, which defaults to 0.
+/// Parses a probe. Fields that are absent or 0 get the defaults of Kubernetes. The first check runs after the initial delay.
 fn probe(probe: &Node) -> Result<Health, ReadError> {
     let number = |key: &str, default: u32| {
         Ok::<_, ReadError>(

@@ -1,7 +1,7 @@
 //! Prunes large cluster dumps. Fields that do not affect placement make up more than half of
 //! `kubectl` output, and most of the parsing time.
 
-/// Keys whose values are not read.
+/// Keys whose values are not needed. The container statuses are an exception while a pod is being resized.
 const UNREAD_KEYS: [&str; 14] = [
     "addresses",
     "args",
@@ -44,7 +44,7 @@ pub fn prune(text: &str) -> Option<String> {
             continue;
         }
         pruned.push_str(line);
-        let start = indent + if is_item { 2 } else { 0 };
+        let start = indent + if is_item { "- ".len() } else { 0 };
         let (key, value) = line[start..].split_once(':').unwrap_or_default();
         let is_unread = matches!(value.trim(), "" | "|" | "|-" | ">" | ">-")
             && UNREAD_KEYS.contains(&key)

@@ -141,7 +141,7 @@ impl Quota {
     }
 }
 
-/// Returns the quota that admits the fewest further copies of `pod`, and that number.
+/// Returns the quota that admits the fewest further copies of `pod`, and that number. Returns `None` if no quota limits the pod.
 pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<(&'a Quota, i64)> {
     let with_headroom = |quota: &'a Quota| match quota.requested_by(pod) {
         Some(requested) => Some((quota, (quota.hard - quota.used).max(0).checked_div(requested)?)),
@@ -160,7 +160,7 @@ pub fn refusing_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<&'a 
 }
 
 /// Charges the matching quotas for `pods` copies of `pod`. A negative count releases them.
-pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
+/*>>charge_pods*/ pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
     for quota in quotas.iter_mut().filter(|quota| quota.covers(pod)) {
         quota.used = quota.used.saturating_add(pods.saturating_mul(quota.usage_of(pod))).max(0);
     }
@@ -211,7 +211,7 @@ fn scopes(spec: &Node) -> Result<Selector, ReadError> {
 }
 
 /// Parses a ResourceQuota into one `Quota` per resource, each with the usage from its status.
-pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
+/*>>read_quotas*/ pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
     let namespace = object.namespace()?;
     let name = object.name()?;
     let hard = read(object.node, "spec", |spec| quantities(spec, "hard"))?.unwrap_or_default();

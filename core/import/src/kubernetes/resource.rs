@@ -19,7 +19,7 @@ pub fn is_bytes(resource: &str) -> bool {
 
 /// Formats an amount in manifest notation: `1.6`, `183m`, `512Mi`, `3.5Gi`. Rounds towards zero, so
 /// that free capacity is never overstated.
-pub fn amount(resource: &str, value: i64) -> String {
+/*>>format_amount*/ pub fn amount(resource: &str, value: i64) -> String {
     let (unit, suffix, steps_per_unit) = match value {
         _ if is_cpu(resource) && value != 0 && (value < 1_000 || value % 10 != 0) => (1, "m", 1),
         _ if is_cpu(resource) => (1_000, "", 1_000),

@@ -23,7 +23,7 @@ const BEHAVIORS: [&[&str]; 3] = [
 
 /// The objects of a file that apply to its workloads.
 #[derive(Default)]
-pub struct Rules {
+/*>>WorkloadRules*/ pub struct Rules {
     budgets: Vec<DisruptionBudget>,
     quotas: Vec<Quota>,
     scalers: Vec<Scaler>,
@@ -225,9 +225,9 @@ fn scaler(
     })
 }
 
-/// Parses `maxSurge` like [`portion`], but caps values above 100%, since an update never creates
+/// Parses `maxSurge` like [`read_count_or_percent`], but caps values above 100%, since an update never creates
 /// more new pods than the desired count.
-pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
+/*>>read_max_surge*/ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
     let Value::Text(value) = &node.value else { return portion(node) };
     match value.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
         Some(percent @ 101..) => {
@@ -241,7 +241,7 @@ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
 }
 
 /// Parses a number of pods, or a percentage such as 25%.
-pub fn portion(node: &Node) -> Result<Portion, ReadError> {
+/*>>read_count_or_percent*/ pub fn portion(node: &Node) -> Result<Portion, ReadError> {
     let invalid =
         || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
     match &node.value {

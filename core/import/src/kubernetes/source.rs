@@ -66,7 +66,7 @@ pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
 
 /// Returns an explanatory error if a map without `kind` is a Helm chart, Helm values or a
 /// kustomization.
-pub fn explain_map(node: &Node) -> Option<ReadError> {
+/*>>unrendered_source_error*/ pub fn explain_map(node: &Node) -> Option<ReadError> {
     let has = |key: &str| node.get(key).is_some();
     let hint = if has("apiVersion") && has("name") && has("version") {
         CHART_HINT
@@ -81,13 +81,13 @@ pub fn explain_map(node: &Node) -> Option<ReadError> {
 }
 
 /// Returns an explanation if `object` is a Kustomization that must be rendered first.
-pub fn explain_object(object: &Object) -> Option<&'static str> {
+/*>>kustomization_hint*/ pub fn explain_object(object: &Object) -> Option<&'static str> {
     (object.kind == "Kustomization" && object.group != "kustomize.toolkit.fluxcd.io")
         .then_some(KUSTOMIZATION_HINT)
 }
 
 /// Replaces a YAML syntax `error` with a more helpful one if `text` is a template.
-pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
+/*>>explain_syntax_error*/ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
     match find_template_action(text) {
         Some((mark, true)) => error_at(mark, TEMPLATE_HINT),
         _ => explain_value(text, error),
@@ -97,7 +97,7 @@ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
 /// Replaces `error` with a more helpful one if its line has an unrendered placeholder. Other lines
 /// are not checked, because a valid manifest may contain templates for other programs, such as
 /// alerts.
-pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
+/*>>explain_value_error*/ pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
     let line = (error.line as usize)
         .checked_sub(1)
         .and_then(|line| text.lines().nth(line))
@@ -130,7 +130,7 @@ pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError
 /// Returns the position of the first template action (`{{`) outside comments, and whether it is
 /// Helm's. Helm actions take precedence.
 fn find_template_action(text: &str) -> Option<(Mark, bool)> {
-    let mut other = None;
+    let mut first_non_helm = None;
     for (number, line) in
         text.lines().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#'))
     {
@@ -147,8 +147,8 @@ fn find_template_action(text: &str) -> Option<(Mark, bool)> {
             if is_helm {
                 return Some((mark, true));
             }
-            other.get_or_insert((mark, false));
+            first_non_helm.get_or_insert((mark, false));
         }
     }
-    other
+    first_non_helm
 }

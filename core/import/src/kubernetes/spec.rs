@@ -17,8 +17,8 @@ pub const PORT_PREFIX: &str = "port ";
 /// The capacity of a host port pseudo-resource. A pod that binds all addresses takes all of it. A
 /// pod that binds one address takes 1 unit, plus all of that address's own resource.
 pub const HOST_PORT_CAPACITY: i64 = 1 << 20;
-pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
-pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
+/*>>NOT_READY_TAINT*/ pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
+/*>>UNREACHABLE_TAINT*/ pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
 /// A handler for errors in optional fields. It returns the error to fail, or `Ok` to skip the
 /// field.
@@ -125,7 +125,7 @@ pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
 
 /// Binds `pod` directly to the node `name`, bypassing the scheduler. Only the kubelet's checks
 /// remain: capacity, ports, labels and `NoExecute` taints.
-pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
+/*>>bind_to_node*/ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
     require_node(pod, name);
     let operator = TolerationOperator::Exists;
     let effect = Some(Effect::NoSchedule);

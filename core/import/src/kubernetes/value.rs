@@ -8,7 +8,7 @@ use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
 /// Returns the value at the key path `path` below `node`.
-pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
+/*>>value_at*/ pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
     path.iter().try_fold(node, |node, key| field(node, key))
 }
 
@@ -42,7 +42,7 @@ pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
     text_at(object, &["metadata", "annotations", key])
 }
 
-pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
+/*>>status_condition*/ pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
     list_at(object, &["status", "conditions"])
         .iter()
         .find(|condition| text_at(condition, &["type"]) == Some(kind))
@@ -54,7 +54,7 @@ pub fn is_condition_true(condition: &Node) -> bool {
 
 /// Parses the resource amounts under `key` into millicores, bytes or counts, rounded up as
 /// Kubernetes does.
-pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
+/*>>read_quantities*/ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
     let read_entry = |pair: &Pair| {
         let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
         let value = if is_cpu(&pair.key) { value * 1_000.0 } else { value };
@@ -73,7 +73,7 @@ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
 
 /// Parses a number of seconds, which has 64 bits in Kubernetes, and clamps it to the range of
 /// `u32`.
-pub fn seconds(node: &Node) -> Result<u32, ReadError> {
+/*>>read_seconds*/ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
         Value::Negative(_) => Ok(0),
@@ -91,6 +91,7 @@ pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let months = number(0, 4)? * 12 + number(5, 2)? - 3;
     let year = months / 12;
     let month = months % 12;
+    // `(153 * month + 2) / 5` is the number of days from 1 March to the month's start, and 719,469 is the day number of 1970-01-01.
     let days =
         year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)?
             - 719_469;

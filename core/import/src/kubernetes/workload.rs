@@ -12,7 +12,7 @@ use switchyard_scenario::{
 };
 
 /// Converts a workload object to services. Returns `None` for kinds that create no pods.
-pub fn workload(
+/*>>convert_workload*/ pub fn workload(
     object: &Object,
     cx: &mut Context,
 ) -> Result<Option<Vec<ConvertedService>>, ReadError> {
@@ -36,7 +36,7 @@ pub fn workload(
 }
 
 /// Converts the pod template in a workload's `spec` to a service.
-pub fn template(
+/*>>convert_pod_template*/ pub fn template(
     name: String,
     spec: &Node,
     cx: &mut Context,
@@ -44,7 +44,7 @@ pub fn template(
     required(spec, "template", |template| pod(name, template, cx))
 }
 
-pub fn replica_count(node: &Node) -> Result<u16, ReadError> {
+/*>>read_replica_count*/ pub fn replica_count(node: &Node) -> Result<u16, ReadError> {
     Ok(whole_number(node, CONTAINERS as u32)? as u16)
 }
 
@@ -233,7 +233,7 @@ fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadEr
 }
 
 /// Adds the scheduler's default topology spread constraints, if the service has none.
-pub fn spread_by_default(converted: &mut ConvertedService) {
+/*>>add_default_spread*/ pub fn spread_by_default(converted: &mut ConvertedService) {
     if !converted.service.spread.is_empty() {
         return;
     }

@@ -58,11 +58,11 @@ pub(super) struct Job {
     /// The number of allocated processors, or else of requested ones.
     pub processors: Option<u32>,
     /// Whether the log records zero allocated processors.
-    unplaced: bool,
+    /*>>has_zero_allocation*/ unplaced: bool,
     /// The run time that the user requested.
     pub requested_time: Option<Duration>,
     /// The memory used per processor, in kilobytes.
-    pub memory: Option<f64>,
+    /*>>kilobytes_per_processor*/ pub memory: Option<f64>,
     status: i8,
     pub user: Option<i64>,
     pub queue: Option<i64>,
@@ -125,7 +125,7 @@ impl Job {
 
     /// Returns whether this line is a partial execution of a swapped-out job: one that continues
     /// (status 2) or the last (3 or 4).
-    pub fn is_part(&self) -> bool {
+    /*>>is_partial_execution*/ pub fn is_part(&self) -> bool {
         (2..=4).contains(&self.status)
     }
 
@@ -135,7 +135,7 @@ impl Job {
     }
 
     /// Merges a later partial execution of the same job into this one.
-    pub fn join(&mut self, part: &Self) {
+    /*>>merge_partial_execution*/ pub fn join(&mut self, part: &Self) {
         self.run_time = match (self.run_time, part.run_time) {
             (Some(a), Some(b)) => Some(Duration(a.0.saturating_add(b.0))),
             (a, b) => a.or(b),
@@ -150,7 +150,8 @@ impl Job {
 /// Parses a number. Nearly all are integers, for which the fast path takes a tenth of the time.
 fn number(word: &str) -> Option<f64> {
     let digits = word.strip_prefix('-').unwrap_or(word).as_bytes();
-    if (1..=15).contains(&digits.len()) && digits.iter().all(u8::is_ascii_digit) {
+    // An `f64` holds every integer of up to 15 digits exactly.
+if (1..=15).contains(&digits.len()) && digits.iter().all(u8::is_ascii_digit) {
         let number =
             digits.iter().fold(0_u64, |number, digit| number * 10 + u64::from(digit - b'0')) as f64;
         return Some(if digits.len() < word.len() { -number } else { number });

@@ -32,7 +32,7 @@ pub(super) fn to_tabs(line: &str) -> String {
 
 /// Joins units to their numbers in the rows of `text` that have more than `width` cells between
 /// tabs. In a row that fits its header, a word such as `m` is a cell.
-pub(super) fn attach_spare_units(text: &str, width: usize) -> String {
+/*>>attach_units_in_wide_rows*/ pub(super) fn attach_spare_units(text: &str, width: usize) -> String {
     let attach = |line: &str| {
         if line.split('\t').count() > width { attach_units(line) } else { line.to_owned() }
     };

@@ -4,9 +4,9 @@
 //! A date without a time zone is read as UTC, so daylight saving changes are ignored.
 
 /// Seconds in a day.
-pub(super) const DAY: f64 = 86_400.0;
+/*>>SECONDS_PER_DAY*/ pub(super) const DAY: f64 = 86_400.0;
 /// Seconds in an hour.
-pub(super) const HOUR: f64 = 3_600.0;
+/*>>SECONDS_PER_HOUR*/ pub(super) const HOUR: f64 = 3_600.0;
 
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
@@ -74,8 +74,9 @@ pub(super) struct Date {
 }
 
 impl Date {
-    pub fn read(cell: &str) -> Option<Self> {
-        if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count() < 2 {
+    /*>>parse*/ pub fn read(cell: &str) -> Option<Self> {
+        // The shortest date, such as `1/2/26`, has 6 characters.
+if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count() < 2 {
             return None;
         }
         let (day, seconds) = match cell.find(':') {
@@ -121,7 +122,7 @@ impl Date {
         }
     }
 
-    /// Returns the first two numbers of the date, if either could be the day.
+    /// Returns the first two numbers of the date, if its notation allows either order of day and month, as in `03/01/2026` and `31/01/2026`.
     pub fn ambiguous_numbers(&self) -> Option<[i64; 2]> {
         self.is_ambiguous.then_some(self.numbers)
     }
@@ -143,6 +144,7 @@ impl Date {
         // Count years from March, so that the leap day is the last day of a year.
         let (year, month) =
             if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
+        // `(month * 153 + 2) / 5` is the number of days from 1 March to the month's start, and 719,469 is the day number of 1970-01-01.
         let days =
             year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
         Some(days as f64 * DAY + self.seconds)
@@ -157,6 +159,7 @@ fn time_of_day(text: &str) -> Option<f64> {
     let Some(sign) = text.find(['+', '-']) else { return parse_clock(text, HOUR) };
     let zone = text[sign + 1..].replace(':', "");
     let number = u32::from(zone.parse::<u16>().ok()?);
+    // The zone is `hhmm` or `hh`.
     let utc_offset = 60.0
         * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
     Some(

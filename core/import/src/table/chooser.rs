@@ -13,6 +13,8 @@ use switchyard_base::hint::cut;
 
 /// The maximum number of headings offered.
 const HEADINGS_MAX: usize = 200;
+/// The length to which a sample cell is shortened.
+const SAMPLE_LENGTH_MAX: usize = 20;
 
 /// The headings of a table that was not fully recognised, and their current assignment to columns.
 #[doc(hidden)]
@@ -24,7 +26,7 @@ pub struct ColumnChooser {
     picks: BTreeMap<&'static str, usize>,
     /// The user's changes only, so that the other columns are still detected automatically.
     map: ColumnMap,
-    is_refused: bool,
+    /*>>needs_choice*/ is_refused: bool,
 }
 
 impl ColumnChooser {
@@ -38,7 +40,7 @@ impl ColumnChooser {
             survey
                 .unused_columns(&sheet)
                 .find(|index| !Heading::parse(&sheet.header[*index]).is_result())?;
-            let first_row = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
+            let first_row = sheet.data_rows().filter_map(Result::ok).find(|row| !is_rule(row))?;
             return Some(Self::new(&sheet.header, &first_row, &sheet.columns));
         }
         let (header, first_row) = sheet::likely_header(head)?;
@@ -56,7 +58,7 @@ impl ColumnChooser {
 
     /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a
     /// table or needs no chooser.
-    pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
+    /*>>from_file*/ pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
         let incoming =
             Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
         Self::from_text(&encoding::decode(&incoming.bytes(0).ok()?)?)
@@ -67,7 +69,7 @@ impl ColumnChooser {
         for (index, heading) in header.iter().enumerate().take(HEADINGS_MAX) {
             if !heading.is_empty() && headings.iter().all(|(existing, _)| existing != heading) {
                 headings
-                    .push((heading.to_owned(), cut(first_row.get(index).unwrap_or_default(), 20)));
+                    .push((heading.to_owned(), cut(first_row.get(index).unwrap_or_default(), SAMPLE_LENGTH_MAX)));
             }
         }
         let mut picks = BTreeMap::new();
@@ -106,7 +108,7 @@ impl ColumnChooser {
 
     /// Assigns the heading at `index` to `column` and to no other. `None` declares that the table
     /// has no such column.
-    pub fn pick(&mut self, column: &'static str, index: Option<usize>) {
+    /*>>assign_heading*/ pub fn pick(&mut self, column: &'static str, index: Option<usize>) {
         let index = index.filter(|index| *index < self.headings.len());
         let conflicts =
             self.picks.iter().filter(|(_, picked)| Some(**picked) == index).map(|(name, _)| *name);

@@ -10,7 +10,7 @@ use switchyard_base::hint::short;
 
 /// A normalised column heading: its name in lower case without word separators, and its unit.
 pub(super) struct Heading {
-    pub word: String,
+    /*>>normalised_name*/ pub word: String,
     /// The text in brackets after the name, without a leading `in`.
     pub unit: String,
 }
@@ -54,7 +54,7 @@ impl Heading {
         self.word.char_indices().skip(2).take(WORD_MAX).find_map(split_unit_at)
     }
 
-    pub fn is_result(&self) -> bool {
+    /*>>is_result_column*/ pub fn is_result(&self) -> bool {
         RESULTS.contains(&self.word.as_str())
     }
 }
@@ -123,7 +123,8 @@ fn unit_in(heading: &str, column: usize) -> Option<f64> {
 
 /// Returns the size of the unit `word` in seconds or megabytes, if `column` holds times or sizes.
 fn unit_of(column: usize, word: &str) -> Option<f64> {
-    match KNOWN_COLUMNS[column].0 {
+    let (name, _) = KNOWN_COLUMNS[column];
+match name {
         "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => {
             time_unit(word)
         }
@@ -146,7 +147,7 @@ pub(super) struct Columns {
     /// Whether numbers follow the first heading, which indicates a transposed table.
     pub is_transposed: bool,
     /// Whether the row lacks a heading that the user has mapped.
-    pub is_incomplete: bool,
+    /*>>lacks_mapped_heading*/ pub is_incomplete: bool,
     /// Whether the user has mapped each column or declared it absent, indexed like
     /// [`KNOWN_COLUMNS`].
     is_mapped: [bool; KNOWN_COLUMNS.len()],
@@ -324,7 +325,7 @@ impl Columns {
 
     /// Applies a row of units such as `,s,ms`. Returns `false` if the row has no units, or has a
     /// number in a known column.
-    pub fn take_units(&mut self, row: &StringRecord) -> bool {
+    /*>>apply_units_row*/ pub fn take_units(&mut self, row: &StringRecord) -> bool {
         let mut positions = self.positions;
         let mut with_unit = Vec::new();
         let word_at = |index: usize| {
@@ -405,7 +406,7 @@ impl Columns {
 
 /// Returns the index of a user-supplied `heading` in `header`. Tries an exact match, then ignores
 /// spelling, and finally the unit too.
-pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
+/*>>find_heading*/ pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
     let wanted = Heading::parse(heading);
     let loosely = |needs_same_unit: bool| {
         let matches = |found: Heading| {
@@ -421,7 +422,7 @@ pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
 }
 
 /// Returns the note for an unused column with the heading `cell`.
-pub(super) fn unused_note(cell: &str) -> String {
+/*>>unused_column_note*/ pub(super) fn unused_note(cell: &str) -> String {
     let result = if Heading::parse(cell).is_result() { ": the run computes it" } else { "" };
     format!("the column {:?} is not used{result}", short(cell))
 }

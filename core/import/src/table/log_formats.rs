@@ -15,7 +15,7 @@ use switchyard_base::hint::short;
 /// The columns that JMeter writes in milliseconds.
 const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 /// Columns that are typical of JMeter. Its settings can turn off any of them.
-const JMETER_MARKS: [&str; 5] =
+/*>>JMETER_TYPICAL_COLUMNS*/ const JMETER_MARKS: [&str; 5] =
     ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
 /// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that

@@ -346,7 +346,7 @@ pub(super) const AFFIXES: [Affixes; 6] = [
 ];
 
 /// The letters by which papers on real-time scheduling name the columns of a task set.
-pub(super) const SYMBOLS: [(&str, &[&str]); 4] = [
+/*>>COLUMN_SYMBOLS*/ pub(super) const SYMBOLS: [(&str, &[&str]); 4] = [
     ("length", &["c", "e"]),
     ("period", &["t", "p"]),
     ("deadline", &["d"]),
@@ -355,7 +355,7 @@ pub(super) const SYMBOLS: [(&str, &[&str]); 4] = [
 
 /// Headings of results that the simulation computes itself. They appear in tables of solved
 /// exercises.
-pub(super) const RESULTS: [&str; 50] = [
+/*>>RESULT_HEADINGS*/ pub(super) const RESULTS: [&str; 50] = [
     "waiting",
     "waitingtime",
     "waittime",

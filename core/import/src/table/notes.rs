@@ -12,17 +12,17 @@ use switchyard_scenario::TaskSpec;
 
 /// A special condition of a logged job, which is counted and reported in a note.
 #[derive(Clone, Copy)]
-pub(super) enum Remark {
+/*>>JobAnomaly*/ pub(super) enum Remark {
     Unstarted,
-    Unmeasured,
+    /*>>UnknownTimes*/ Unmeasured,
     Unfinished,
-    Component,
-    LoneStep,
-    Truncated,
+    /*>>HeterogeneousComponent*/ Component,
+    /*>>StepWithoutJob*/ LoneStep,
+    /*>>TruncatedId*/ Truncated,
 }
 
-/// The note text for each [`Remark`], in the order of the variants.
-const REMARKS: [&str; 6] = [
+/// The note text for each [`JobAnomaly`], in the order of the variants.
+/*>>ANOMALY_NOTES*/ const REMARKS: [&str; 6] = [
     "left out: never started",
     "left out: unknown submit time or run time",
     "had not ended: the length is the time so far",
@@ -45,10 +45,10 @@ pub(super) struct Notes {
     skipped: usize,
     /// The number of rows that are Slurm job steps.
     pub step_rows: usize,
-    remarks: [usize; REMARKS.len()],
+    /*>>anomaly_counts*/ remarks: [usize; REMARKS.len()],
     /// The first two-part time, such as `1:30`, that was read as hours and minutes.
     ambiguous_clock: Option<String>,
-    has_unnamed: bool,
+    /*>>has_unnamed_column*/ has_unnamed: bool,
     has_bare_lengths: bool,
     rows: usize,
     pub units: UnitNotes,
@@ -65,7 +65,7 @@ impl Notes {
         self.messages.push(note.into());
     }
 
-    pub fn remark(&mut self, remark: Remark) {
+    /*>>count_anomaly*/ pub fn remark(&mut self, remark: Remark) {
         self.remarks[remark as usize] += 1;
     }
 
@@ -181,7 +181,7 @@ impl Notes {
     }
 
     /// Adds the notes on assumptions about the whole table, and returns all notes.
-    pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
+    /*>>into_notes*/ pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
         if self.step_rows > 0 {
             self.add(format!(
                 "job steps left out, as a job includes its steps: {}",

@@ -13,7 +13,7 @@ use switchyard_base::clock::{self, Duration};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum SeparatorRole {
     /// The decimal separator.
-    Fraction,
+    /*>>Decimal*/ Fraction,
     /// The thousands separator.
     Thousands,
     /// The meaning cannot be inferred from the table.
@@ -40,7 +40,7 @@ impl NumberFormat {
         Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
 
     /// Updates the format from an unambiguous cell, such as `2,5`.
-    pub fn learn(&mut self, cell: &str) {
+    /*>>infer_from_cell*/ pub fn learn(&mut self, cell: &str) {
         let digits = cell.trim_end_matches(|ch: char| ch.is_alphabetic() || ch == ' ');
         let mut separators = digits.matches([',', '.']);
         if let (Some(separator), None) = (separators.next(), separators.next())
@@ -54,7 +54,7 @@ impl NumberFormat {
 
     /// Returns the final format after all cells were examined. If one character is the decimal
     /// separator, the other separates thousands.
-    pub fn settled(self) -> Self {
+    /*>>finalise*/ pub fn settled(self) -> Self {
         match (self.comma, self.point) {
             (SeparatorRole::Fraction, SeparatorRole::Unclear) => {
                 Self { point: SeparatorRole::Thousands, ..self }
@@ -218,6 +218,7 @@ pub(super) fn size_unit(word: &str) -> Option<f64> {
 /// Converts the full-width digits and punctuation of Chinese and Japanese keyboards to ASCII.
 fn to_half_width(text: &str) -> Cow<'_, str> {
     const FULL_WIDTH: std::ops::RangeInclusive<char> = '！'..='～';
+    // Each full-width form is 0xfee0 code points above its ASCII character.
     let to_ascii = |ch: char| {
         if FULL_WIDTH.contains(&ch) {
             char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch)
@@ -245,13 +246,13 @@ fn is_grouped_by(text: &str, separator: &str) -> bool {
 /// The reason why a cell cannot be parsed as a number.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum NumberError {
-    NoNumber,
+    /*>>NotANumber*/ NoNumber,
     /// A number such as `1,234`, when the meaning of the comma is unknown.
     Ambiguous,
     /// A date such as `03/01/2026`, when the order of day and month is unknown.
     AmbiguousDate,
     /// A time that exceeds the maximum simulated time.
-    TooLong,
+    /*>>TimeTooLarge*/ TooLong,
 }
 
 /// Returns the size in seconds of the unit with the lower-case name `word`. Accepts the standard

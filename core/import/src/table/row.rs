@@ -48,9 +48,10 @@ pub(super) struct Row<'r> {
 }
 
 impl<'r> Row<'r> {
-    /// Returns the cell in `column`, if the column exists and the cell is not empty.
-    pub fn text(&self, column: &str) -> Option<&'r str> {
-        self.record.get(self.columns.position_of(column)?.0).filter(|cell| !is_empty(cell))
+    /// Returns the cell in `column`, if the column exists and the cell is neither empty nor a filler such as `-` or `n/a`.
+    /*>>cell_text*/ pub fn text(&self, column: &str) -> Option<&'r str> {
+        let (index, _) = self.columns.position_of(column)?;
+self.record.get(index).filter(|cell| !is_empty(cell))
     }
 
     /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown
@@ -68,7 +69,7 @@ impl<'r> Row<'r> {
     }
 
     /// Returns whether the row is a log entry for a job, whether or not the job ran.
-    pub fn is_logged(&self) -> bool {
+    /*>>is_log_entry*/ pub fn is_logged(&self) -> bool {
         let has_id = || {
             self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()))
         };
@@ -82,7 +83,7 @@ impl<'r> Row<'r> {
     }
 
     /// Returns the reason why a logged job cannot be simulated, if any. Invalid cells are reported
-    /// by [`Self::task`] instead.
+    /// by [`Self::to_task`] instead.
     pub fn skip_reason(&self) -> Option<Remark> {
         let length = self.length().ok()?;
         let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
@@ -104,7 +105,7 @@ impl<'r> Row<'r> {
     }
 
     /// Returns whether the row is a comment, footnote or summary rather than a task.
-    pub fn is_no_task(&self, is_last: impl FnOnce() -> bool) -> bool {
+    /*>>is_comment_or_summary*/ pub fn is_no_task(&self, is_last: impl FnOnce() -> bool) -> bool {
         let format = self.survey.number_format;
         let is_time = |column| self.text(column).is_some_and(|cell| format.is_time(cell));
         let length = if self.columns.has("length") { "length" } else { "end" };
@@ -187,7 +188,7 @@ let as_decimal = cell.replace(',', ".");
     /// Returns whether a length such as `1:30` means hours and minutes, which it does if the
     /// arrival is a clock time. Otherwise it means minutes and seconds, as it always does in Slurm,
     /// which omits the hours of short times.
-    pub fn counts_hours(&self) -> bool {
+    /*>>clock_starts_with_hours*/ pub fn counts_hours(&self) -> bool {
         self.survey.slurm.is_none() && self.text("arrival").is_some_and(|cell| cell.contains(':'))
     }
 
@@ -222,8 +223,8 @@ let as_decimal = cell.replace(',', ".");
     /// Returns the value of the length column, or else the time from start to end.
     fn length(&self) -> Result<Option<Duration>, ScenarioError> {
         if let Some(length) = self.time("length")? {
-            let is_shared = self.survey.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
-            let processors = if is_shared { self.cpu()?.unwrap_or(1.0) as u64 } else { 1 };
+            let is_summed_over_processors = self.survey.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
+            let processors = if is_summed_over_processors { self.cpu()?.unwrap_or(1.0) as u64 } else { 1 };
             return Ok(Some(Duration(length.0 / processors.max(1))));
         }
         match (self.instant("start")?, self.instant("end")?) {
@@ -311,7 +312,7 @@ let as_decimal = cell.replace(',', ".");
         )
     }
 
-    /// Returns the task's number of processors, or else its number of nodes.
+    /// Returns the task's number of processors. If the table has no column for them, falls back to the number of nodes.
     fn cpu(&self) -> Result<Option<f64>, ScenarioError> {
         match self.count("cpu", "cpu")? {
             None if !self.columns.has("cpu") => {
@@ -402,7 +403,7 @@ let as_decimal = cell.replace(',', ".");
     }
 
     /// Converts the row to a task. `work` is the sum of the CPU bursts, if the row lists them.
-    pub fn task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
+    /*>>to_task*/ pub fn task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
         let width = self.columns.width;
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
             let advice =

@@ -16,6 +16,10 @@ use switchyard_scenario::ScenarioError;
 
 /// The number of lines searched for the header.
 pub(super) const HEAD_LINES_MAX: usize = 60;
+/// The number of bytes searched for the header. Only smaller tables are transposed.
+const HEAD_BYTES_MAX: usize = 1_000 * HEAD_LINES_MAX;
+/// The maximum number of headings listed in an error.
+const LISTED_HEADINGS_MAX: usize = 20;
 
 /// The separator between the cells of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -27,9 +31,9 @@ pub(super) enum Separator {
     /// No separator: a line of dashes below the header gives the column widths.
     FixedWidth,
     /// Two or more spaces.
-    Gap,
+    /*>>MultipleSpaces*/ Gap,
     /// A single space.
-    Blank,
+    /*>>SingleSpace*/ Blank,
 }
 
 impl Separator {
@@ -88,7 +92,7 @@ impl Separator {
     }
 }
 
-fn is_framed(line: &str) -> bool {
+/*>>has_leading_pipe*/ fn is_framed(line: &str) -> bool {
     line.trim_start().starts_with('|')
 }
 
@@ -110,12 +114,14 @@ impl<'t> Sheet<'t> {
     /// or suggests a header.
     pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, TableError> {
         if let Some(found) = header(head(text), map) {
-            return Self::new(found.0.normalise(text), found);
+let (separator, ..) = found;
+return Self::new(separator.normalise(text), found);
         }
         let transposed = transpose(text, map)
             .and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
         let (found, transposed) = transposed.ok_or_else(|| no_header_error(head(text), map))?;
-        Self::new(Cow::Owned(found.0.normalise(&transposed).into_owned()), found)
+        let (separator, ..) = found;
+Self::new(Cow::Owned(separator.normalise(&transposed).into_owned()), found)
     }
 
     fn new(
@@ -145,12 +151,18 @@ impl<'t> Sheet<'t> {
         let above = rows.by_ref().take(self.header_index).filter_map(Result::ok).collect();
         rows.next();
         (above, rows)
-    }
+}
+
+/// Returns the rows below the header.
+pub fn data_rows(&self) -> impl Iterator<Item = Result<StringRecord, csv::Error>> {
+let (_, below) = self.rows();
+below
+}
 }
 
 /// Splits any table into rows, each with its line number. Uses the separator for which `rank`
 /// scores the first rows highest. Returns `None` if the best score is 0.
-pub fn records(
+/*>>split_records*/ pub fn records(
     text: &str,
     rank: impl Fn(&[(usize, Vec<String>)]) -> usize,
 ) -> Option<Vec<(usize, Vec<String>)>> {
@@ -216,7 +228,8 @@ pub(crate) fn resembles_table(text: &str) -> bool {
         head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     let lines_with_digits =
         lines.clone().filter(|line| line.contains(|ch: char| ch.is_ascii_digit())).count();
-    if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
+    // At least a third of a table's lines have digits.
+if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
         return false;
     }
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
@@ -240,8 +253,8 @@ pub(crate) fn resembles_table(text: &str) -> bool {
 }
 
 /// Returns the beginning of `text`, which is searched for the header.
-pub(super) fn head(text: &str) -> &str {
-    let mut limit = text.len().min(HEAD_LINES_MAX * 1_000);
+/*>>leading_lines*/ pub(super) fn head(text: &str) -> &str {
+    let mut limit = text.len().min(HEAD_BYTES_MAX);
     while !text.is_char_boundary(limit) {
         limit -= 1;
     }
@@ -273,14 +286,13 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
         let rows = separator.reader(&normalised).into_records().filter_map(Result::ok);
         rows.skip(above).filter(|row| !is_rule(row)).take(2).collect()
     });
-    let mut rows = recognised.or_else(|| Some(cells(head)?.1))?.into_iter();
+    let mut rows = recognised.or_else(|| cells(head).map(|(_, rows)| rows))?.into_iter();
     let header = rows.next()?;
     let first = rows.next()?;
     (!header.iter().any(is_number) && first.iter().any(is_number)).then_some((header, first))
 }
 
-/// Finds the first row accepted by `is_header`, which receives the row's columns and whether it is
-/// a comment.
+/// Tries each separator in turn, and finds the first row that has all mapped headings and is accepted by `is_header`, which receives the row's columns and whether it is a comment.
 fn find_header(
     head: &str,
     map: &ColumnMap,
@@ -299,7 +311,7 @@ fn find_header(
 }
 
 /// Returns whether `row` is empty or a horizontal rule.
-pub(super) fn is_rule(row: &StringRecord) -> bool {
+/*>>is_blank_or_divider*/ pub(super) fn is_rule(row: &StringRecord) -> bool {
     row.iter().all(|cell| cell.bytes().all(|byte| b"-=:+ ".contains(&byte)))
 }
 
@@ -312,7 +324,7 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 /// Transposes a small table that has one task per column, as in textbooks
 /// (`Arrival Time | 0 | 1 | 2`).
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
-    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_LINES_MAX * 1_000).find_map(
+    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_BYTES_MAX).find_map(
         |separator| {
             let mut normalised = separator.normalise(text);
             if separator == Separator::Blank {
@@ -455,7 +467,7 @@ fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioErr
     let names: Vec<_> = header
         .iter()
         .filter(|cell| !cell.is_empty())
-        .take(20)
+        .take(LISTED_HEADINGS_MAX)
         .map(switchyard_base::hint::short)
         .collect();
     let line = header.position().map_or(1, |position| position.line() as u32);

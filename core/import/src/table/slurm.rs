@@ -52,13 +52,13 @@ pub(super) struct SlurmTable {
 pub(super) enum RowKind {
     Job,
     /// A component of a heterogeneous job.
-    Component,
+    /*>>HeterogeneousComponent*/ Component,
     /// A step of a job that has a row of its own.
     Step,
     /// A step whose job has no row, and which is imported as the job.
-    LoneStep,
+    /*>>StepWithoutJob*/ LoneStep,
     /// A row with a truncated ID, which may be a job or a step.
-    Truncated,
+    /*>>TruncatedId*/ Truncated,
 }
 
 impl SlurmTable {
@@ -72,10 +72,10 @@ impl SlurmTable {
         let has = |names: &[&str]| find(names).is_some();
         let length = columns.position_of("length").map_or("elapsed", |(index, _)| &words[index]);
         let is_cpu_time = ["cputime", "cputimeraw"].contains(&length);
-        let is_named = has(&SLURM_HEADINGS)
+        let has_slurm_headings = has(&SLURM_HEADINGS)
             || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
         let has_steps = ids.iter().any(|id| id.ends_with(".batch") || id.ends_with(".extern"));
-        if !(has_steps || is_named && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length)))
+        if !(has_steps || has_slurm_headings && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length)))
         {
             return None;
         }
@@ -90,6 +90,7 @@ impl SlurmTable {
         if let Some(index) = find(&["alloccpus"]) {
             columns.set_unless_mapped("cpu", Some((index, 1.0)));
         }
+        // `TimelimitRaw` is in minutes.
         if let Some(index) = find(&["timelimitraw"]).filter(|_| !columns.has("estimate")) {
             columns.set_unless_mapped("estimate", Some((index, 60.0)));
         }
@@ -113,8 +114,8 @@ impl SlurmTable {
     /// Classifies the row with `id` and `name`. `previous_job` is the ID of the nearest job above
     /// it.
     pub fn row_kind(&self, id: Option<&str>, name: Option<&str>, previous_job: &str) -> RowKind {
-        let is_named = name.is_some_and(|name| NAMED_STEPS[..2].contains(&name));
-        let Some(id) = id else { return if is_named { RowKind::Step } else { RowKind::Job } };
+        let is_batch_or_extern = name.is_some_and(|name| NAMED_STEPS[..2].contains(&name));
+        let Some(id) = id else { return if is_batch_or_extern { RowKind::Step } else { RowKind::Job } };
         match (step_of(id), id.strip_suffix('+')) {
             // A spreadsheet writes the job 7001 as 7001.0.
             (Some((job, step)), _) if self.jobs.contains(job) || step == "extern" => RowKind::Step,
@@ -127,7 +128,7 @@ impl SlurmTable {
             (Some((_, "0")), _) => RowKind::Job,
             (Some(_), _) => RowKind::LoneStep,
             (None, Some(stem))
-                if is_named || previous_job.starts_with(stem) && !previous_job.ends_with('+') =>
+                if is_batch_or_extern || previous_job.starts_with(stem) && !previous_job.ends_with('+') =>
             {
                 RowKind::Step
             }
@@ -148,6 +149,7 @@ impl SlurmTable {
     }
 
     fn has_state(&self, row: &StringRecord, states: &[&str]) -> bool {
+        // The state prefixes have 4 letters each.
         let prefix = self.state.and_then(|index| row.get(index)?.get(..4));
         prefix.is_some_and(|prefix| states.iter().any(|state| state.eq_ignore_ascii_case(prefix)))
     }
@@ -163,7 +165,7 @@ impl SlurmTable {
 }
 
 /// Splits a step ID into its job and step parts.
-fn step_of(id: &str) -> Option<(&str, &str)> {
+/*>>split_step_id*/ fn step_of(id: &str) -> Option<(&str, &str)> {
     let (job, step) = id.split_once('.')?;
     let is_number =
         |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || b"_+".contains(&byte));

@@ -11,22 +11,24 @@ use super::slurm::SlurmTable;
 use csv::StringRecord;
 
 /// The columns that hold a point in time.
-const INSTANTS: [&str; 4] = ["arrival", "start", "end", "due"];
+/*>>INSTANT_COLUMNS*/ const INSTANTS: [&str; 4] = ["arrival", "start", "end", "due"];
 /// The other numeric columns from which the number format is inferred.
-const AMOUNTS: [&str; 8] =
+/*>>AMOUNT_COLUMNS*/ const AMOUNTS: [&str; 8] =
     ["length", "deadline", "estimate", "period", "cpu", "memory", "io_every", "io_length"];
 /// The range of numbers that are read as Unix times in seconds: the years 1979 to 2255.
 pub(crate) const UNIX_TIME_RANGE: std::ops::Range<f64> = 3e8..9e9;
 /// The range of spreadsheet serial dates (days since 1900) for the years 2000 to 2099.
-const SERIAL: std::ops::Range<f64> = 36_526.0..73_051.0;
+/*>>SERIAL_DATE_RANGE*/ const SERIAL: std::ops::Range<f64> = 36_526.0..73_051.0;
 /// The number of rows that are enough to survey a table of plain numbers.
 const SAMPLE_ROWS: usize = 1_000;
+/// The number of rows examined for Slurm step IDs and for a column of totals.
+const PREVIEW_ROWS: usize = 50;
 
 /// The origin from which a table's arrival times are measured.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Epoch {
     /// The start of the run.
-    Run,
+    /*>>RunStart*/ Run,
     /// Arrivals are calendar dates.
     Calendar,
     /// Arrivals are Unix times in the named unit.
@@ -40,11 +42,11 @@ pub(super) enum Epoch {
 }
 
 /// The conventions of a table, inferred from its rows, that determine how cells are parsed.
-pub(super) struct Survey {
+/*>>TableConventions*/ pub(super) struct Survey {
     pub number_format: NumberFormat,
     pub epoch: Epoch,
     /// Whether arrivals are read as seconds although they could be spreadsheet serial dates.
-    pub may_be_serial: bool,
+    /*>>may_have_serial_dates*/ pub may_be_serial: bool,
     /// Whether the table is the job log of a recognised program.
     pub is_log: bool,
     pub slurm: Option<SlurmTable>,
@@ -56,7 +58,7 @@ impl Survey {
     /// Scans the rows of `sheet`, and resolves the columns that the header alone does not
     /// determine.
     pub fn from_sheet(sheet: &mut Sheet) -> Self {
-        let first_rows: Vec<_> = sheet.rows().1.filter_map(Result::ok).take(50).collect();
+        let first_rows: Vec<_> = sheet.data_rows().filter_map(Result::ok).take(PREVIEW_ROWS).collect();
         let units_line = first_rows
             .first()
             .filter(|row| sheet.columns.take_units(row))
@@ -81,7 +83,7 @@ impl Survey {
         }
         let mut seen = Observations::default();
         let is_comma_separated = sheet.separator == Separator::Comma;
-        for (index, row) in sheet.rows().1.filter_map(Result::ok).enumerate() {
+        for (index, row) in sheet.data_rows().filter_map(Result::ok).enumerate() {
             if index > SAMPLE_ROWS
                 && is_comma_separated
                 && slurm.is_none()
@@ -132,7 +134,8 @@ impl Survey {
 }
 
 fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'r str> {
-    row.get(columns.position_of(column)?.0).filter(|cell| !is_placeholder(cell))
+    let (index, _) = columns.position_of(column)?;
+row.get(index).filter(|cell| !is_placeholder(cell))
 }
 
 /// The observations collected from the rows scanned so far.
@@ -168,7 +171,7 @@ struct Observations {
     /// Whether any deadline is not a clock time after its arrival, which suggests a duration.
     deadline_is_length: bool,
     /// Whether the `nodes` column holds node names rather than counts.
-    names_nodes: bool,
+    /*>>has_node_names*/ names_nodes: bool,
 }
 
 impl Observations {
@@ -209,7 +212,8 @@ impl Observations {
             self.number_max = self.number_max.max(number);
             self.has_long_fraction |=
                 arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
-            self.has_fractional_seconds |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
+            // Rounding a number of days to 6 decimals changes it by less than 0.05 s.
+self.has_fractional_seconds |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
         }
         self.has_dates |= Date::read(arrival).is_some();
         if let Some(deadline) = cell("deadline") {
@@ -308,4 +312,4 @@ impl Observations {
 }
 
 /// The units of Unix times, and the seconds in each.
-const UNITS: [(&str, f64); 4] = [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("ns", 1e-9)];
+/*>>UNIX_TIME_UNITS*/ const UNITS: [(&str, f64); 4] = [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("ns", 1e-9)];

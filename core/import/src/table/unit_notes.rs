@@ -79,10 +79,8 @@ impl UnitNotes {
         units
     }
 
-    /// Returns notes on mixed units, which are rarely intended. Numbers without a unit are still
-    /// read as seconds, as documented. A column of plain times that has numbers both with and
-    /// without units gets no note.
-    pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
+    /// Returns notes on mixed units, which are rarely intended: on bursts that inherit a unit, and on numbers that are read as seconds although others have another unit. A column of plain times that has numbers both with and without units gets no note.
+    /*>>to_notes*/ pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
             notes.push(format!(

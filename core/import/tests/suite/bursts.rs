@@ -4,7 +4,7 @@ use switchyard_import::table::{ColumnMap, read_mapped};
 use switchyard_scenario::Bursts;
 
 /// Returns the bursts of the first job.
-fn bursts(text: &str) -> String {
+/*>>first_job_bursts*/ fn bursts(text: &str) -> String {
     let mapped = read_mapped(text, &ColumnMap::default()).unwrap();
     Bursts { work: mapped.table.tasks[0].work, io: mapped.additions.io_bursts(0, 0).to_vec() }
         .text(|time| time.to_string())

@@ -5,7 +5,7 @@ use switchyard_import::table::{ColumnChooser, ColumnMap, read_mapped};
 
 const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 
-fn map(pairs: &str) -> ColumnMap {
+/*>>column_map*/ fn map(pairs: &str) -> ColumnMap {
     let mut map = ColumnMap::default();
     pairs
         .split(',')
@@ -18,7 +18,7 @@ fn map(pairs: &str) -> ColumnMap {
 fn tasks(text: &str, map: &ColumnMap) -> String {
     let tasks = match read_mapped(text, map).map(|mapped| mapped.table) {
         Ok(table) => table.tasks,
-        Err(table) => return table.error.to_string(),
+        Err(table_error) => return table_error.error.to_string(),
     };
     let formatted = tasks.iter().map(|task| {
         format!("{} {} {}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)

@@ -16,18 +16,19 @@ use switchyard_world::world::World;
 type File<'a> = (&'a str, &'a str);
 
 /// An import result, with helpers for assertions.
-struct Opened(Imported);
+/*>>ImportedProject*/ struct Opened(Imported);
 
 /// Imports the first of `files`, and makes the others available to it.
-fn open(files: &[File]) -> Result<Imported, ScenarioError> {
+/*>>try_import_files*/ fn open(files: &[File]) -> Result<Imported, ScenarioError> {
     let loader = |path: &str| {
-        files[1..].iter().find(|file| file.0 == path).map(|file| file.1.as_bytes().to_vec())
+        files[1..].iter().find(|(name, _)| *name == path).map(|(_, text)| text.as_bytes().to_vec())
     };
-    open_beside(None, files[0].0, files[0].1.as_bytes(), &loader)
+    let (name, text) = files[0];
+open_beside(None, name, text.as_bytes(), &loader)
 }
 
 #[track_caller]
-fn read_all(files: &[File]) -> Opened {
+/*>>import_files*/ fn read_all(files: &[File]) -> Opened {
     let imported = open(files).unwrap_or_else(|error| panic!("{error}\n{}", files[0].1));
     let scenario = &imported.scenario;
     assert_eq!(
@@ -39,7 +40,7 @@ fn read_all(files: &[File]) -> Opened {
 }
 
 #[track_caller]
-fn read(text: &str) -> Opened {
+/*>>import_compose*/ fn read(text: &str) -> Opened {
     read_all(&[("compose.yaml", text)])
 }
 
@@ -68,7 +69,7 @@ impl Opened {
     }
 
     /// Returns the names of all services.
-    fn names(&self) -> Vec<&str> {
+    /*>>service_names*/ fn names(&self) -> Vec<&str> {
         self.0.scenario.services.iter().map(|service| service.name.as_str()).collect()
     }
 

@@ -27,7 +27,7 @@ fn assert_tasks(text: &str, expected: &str) -> Vec<String> {
 
 /// Checks a small graph in the style of each tool. In each, `app` depends on `lib`.
 #[test]
-fn arrows_point_as_their_tool_means_them() {
+fn edge_direction_follows_the_tool_that_wrote_the_graph() {
     let depends_on_graphs = [
         // Terraform up to 1.6, and since.
         "digraph {\n\tcompound = \"true\"\n\tnewrank = \"true\"\n\tsubgraph \"root\" {\n\"[root] app\" [label = \"app\"]\n\"[root] lib\" \
@@ -86,7 +86,7 @@ fn a_graph_from_an_unknown_tool_gets_a_note_on_edge_direction() {
 }
 
 #[test]
-fn tasks_are_called_by_their_labels() {
+fn tasks_are_named_after_their_labels() {
     assert_tasks(
         "digraph snakemake_dag { 0[label=\"all\"]; 1[label=\"align\\nsample: A\"]; 2[label=\"align\\nsample: A\"]; 1 -> 0; 2 -> 0 }",
         "all<align sample: A,align sample: A (2); align sample: A; align sample: A (2)",

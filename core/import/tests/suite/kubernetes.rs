@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_import::{Imported, open};
 use switchyard_scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
 
-fn read(text: &str) -> Imported {
+/*>>import_manifest*/ fn read(text: &str) -> Imported {
     let imported =
         open("k.yaml", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let scenario = &imported.scenario;
@@ -222,12 +222,12 @@ fn templates_in_string_data_are_accepted() {
 #[test]
 fn objects_are_found_wherever_a_file_has_them() {
     let pod = "{\"apiVersion\": \"v1\", \"kind\": \"Pod\", \"metadata\": {\"name\": \"a\"}, \"spec\": {\"containers\": [{\"image\": \"x\"}]}}";
-    let unnamed = pod.replace("\"apiVersion\": \"v1\", \"kind\": \"Pod\", ", "");
+    let without_kind = pod.replace("\"apiVersion\": \"v1\", \"kind\": \"Pod\", ", "");
     for text in [
         pod.to_owned(),
         format!("[\n{pod}\n]"),
         format!("{{\"pod\": {pod}, \"rest\": [{{\"kind\": \"Service\"}}]}}"),
-        format!("{{\"kind\": \"PodList\", \"apiVersion\": \"v1\", \"items\": [{unnamed}]}}"),
+        format!("{{\"kind\": \"PodList\", \"apiVersion\": \"v1\", \"items\": [{without_kind}]}}"),
         format!("---\n# nothing\n---\n---\n{pod}\n---\n"),
         format!("apiVersion: v1\nkind: List\nitems:\n- kind: List\n  items:\n  - {pod}\n- null\n"),
     ] {
@@ -514,7 +514,7 @@ fn list_item(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> S
     )
 }
 
-fn pod(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String {
+/*>>pod_item*/ fn pod(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String {
     let rest = format!(
         "  spec: {{nodeName: {node}, containers: [{{image: x, resources: {{requests: {{cpu: '1'}}}}}}]}}\n  status: {{phase: {phase}}}"
     );
@@ -525,7 +525,7 @@ fn list(items: &[String]) -> String {
     format!("apiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
-fn machine(name: &str) -> String {
+/*>>node_item*/ fn machine(name: &str) -> String {
     list_item("Node", name, "", "", "  status: {allocatable: {cpu: '4', memory: 8Gi}}")
 }
 

@@ -11,7 +11,7 @@ fn read(log: &str) -> Imported {
     open("log.swf", log.as_bytes()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Returns the name, arrival, work and processor count of every task.
+/// Returns the name, arrival, work and processor count of every task, sorted by name. Times are in whole seconds.
 fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
     let job = |task: &'_ TaskSpec| {
         (task.arrival.0 / 1_000_000, task.work.0 / 1_000_000, task.cpu.unwrap_or(0.0))
@@ -23,13 +23,14 @@ fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
             (task.name.as_deref().unwrap_or_default(), arrival, work, cpu)
         })
         .collect();
-    jobs.sort_by_key(|job| job.0);
+    jobs.sort_by_key(|&(name, ..)| name);
     jobs
 }
 
 #[test]
 fn machine_size_is_read_from_any_header_spelling() {
     const JOB: &str = "1 0 -1 10 4 -1 -1 4 20 -1 1 1 1 -1 1 -1 -1 -1\n";
+    // A count of 0 means that the import must fail.
     for (header, processors) in [
         ("; MaxProcs: 128", 128.0),
         ("; MaxProcs: 128 (112, 16)", 128.0),
@@ -56,7 +57,7 @@ fn machine_size_is_read_from_any_header_spelling() {
 }
 
 #[test]
-fn a_job_that_never_started_holds_nothing_up() {
+fn a_job_that_never_started_delays_no_others() {
     // Jobs 2 and 3 were cancelled in the queue, 4 failed there, 5 was cancelled while running, and
     // 6 took under half a second.
     let log = "\

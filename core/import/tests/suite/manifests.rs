@@ -36,7 +36,7 @@ pub fn run_to_end(scenario: &Scenario) -> View {
     world.view()
 }
 
-pub fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
+/*>>find_service*/ pub fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
     scenario
         .services
         .iter()
@@ -502,7 +502,8 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
     let small = huge.with(&[("nodes", "[{cpu: 2, count: 3, memory: 100}]")]).unwrap();
     let view = run_to_end(&small);
     assert_eq!(view.containers[0].ruled_out.len(), 1);
-    assert_eq!(view.containers[0].ruled_out[0].1, 3, "too small, all three");
+    let (_, rejected_nodes) = view.containers[0].ruled_out[0];
+assert_eq!(rejected_nodes, 3, "too small, all three");
     let nowhere = read(
         "k.yaml",
         &pod(
@@ -512,7 +513,8 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
     );
     let view = run_to_end(&nowhere.scenario);
     assert_eq!(view.container_tally.pending, 1);
-    assert_eq!(view.containers[0].ruled_out[0].1, 3);
+    let (_, rejected_nodes) = view.containers[0].ruled_out[0];
+assert_eq!(rejected_nodes, 3);
 }
 
 /// A budget applies only within its namespace. A budget or affinity term without a selector matches
@@ -558,7 +560,7 @@ fn a_budget_that_cannot_be_met_blocks_the_drain() {
 }
 
 #[test]
-fn a_budget_without_a_rule_lets_no_pod_go() {
+fn a_budget_without_bounds_allows_no_evictions() {
     let text = "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n---\nkind: PodDisruptionBudget\nmetadata: {name: p}\nspec: {selector: {}}\n";
     assert_eq!(
         read("k.yaml", text).scenario.services[0].budget.unwrap().max_unavailable,

@@ -8,7 +8,7 @@ use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
 /// Returns each task as `name arrival length priority`, and the notes.
-fn read(text: &str) -> (Vec<String>, Vec<String>) {
+/*>>tasks_and_notes*/ fn read(text: &str) -> (Vec<String>, Vec<String>) {
     let parsed = table::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let format_task = |task: &TaskSpec| {
         let priority = task.priority.map_or(String::new(), |priority| format!(" {priority}"));
@@ -168,7 +168,7 @@ fn columns_of_schedulers_are_read_too() {
 }
 
 #[test]
-fn a_table_of_slurm_counts_from_its_first_job() {
+fn slurm_arrivals_are_relative_to_the_first_job() {
     let table = "JobID|User|Submit|Start|End|Elapsed|NCPUS|ReqMem|State\n\
                  7|ann|2026-03-01T23:59:50|Unknown|Unknown|00:01:00|2|4G|COMPLETED\n\
                  8|bob|2026-03-02T00:00:10|Unknown|Unknown|1-00:00:00|1|512M|COMPLETED\n";

@@ -8,7 +8,7 @@ use switchyard_scenario::{Scenario, TaskSpec};
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
-fn imported(text: &str) -> Imported {
+/*>>import_table*/ fn imported(text: &str) -> Imported {
     let imported =
         open("jobs.txt", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert_eq!(Scenario::parse(&imported.scenario.to_yaml()).as_ref(), Ok(&imported.scenario));
@@ -39,7 +39,7 @@ fn assert_rejected(text: &str, expected: &str) {
 }
 
 /// Runs `scenario`, and returns the tasks' arrival times and start times, in seconds.
-fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
+/*>>arrival_and_start_times*/ fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
     let mut world = World::new(scenario).unwrap();
     let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
@@ -82,7 +82,7 @@ fn slurm_steps_are_not_imported_as_jobs() {
 }
 
 #[test]
-fn columns_of_fixed_width_have_empty_cells_and_cut_ones() {
+fn fixed_width_columns_may_have_empty_and_truncated_cells() {
     let text = "\
 JobID             User              Submit    Elapsed      State  Timelimit  AllocCPUS 
 ------------ --------- ------------------- ---------- ---------- ---------- ---------- 
@@ -321,7 +321,7 @@ fn a_missing_header_is_reported_in_a_text_file() {
 }
 
 #[test]
-fn an_arrow_to_itself_is_left_out_and_a_cycle_names_its_task() {
+fn self_loops_are_dropped_and_a_cycle_error_names_its_task() {
     let text = "digraph { a -> b; b -> b }";
     assert_eq!(
         assert_tasks(text, "a 0s 1s, b 0s 1s", &["self-loops are left out: 1, the first at \"b\""])

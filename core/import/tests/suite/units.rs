@@ -3,11 +3,11 @@
 
 use switchyard_import::table::{ColumnMap, Table, read, read_mapped};
 
-fn times(table: &Table) -> Vec<String> {
+/*>>arrivals_and_lengths*/ fn times(table: &Table) -> Vec<String> {
     table.tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect()
 }
 
-fn with_work(text: &str, heading: &str) -> Table {
+/*>>read_with_work_heading*/ fn with_work(text: &str, heading: &str) -> Table {
     let mut map = ColumnMap::default();
     map.set("work", heading).unwrap();
     read_mapped(text, &map).unwrap().table

@@ -22,7 +22,7 @@ pub(in crate::table) struct BurstUnits {
     /// Whether a burst above 0 has no unit.
     pub has_bare_number: bool,
     /// The unit of the first CPU burst, if no burst names another. Bare numbers take it.
-    pub shared: Option<f64>,
+    /*>>inherited_unit*/ pub shared: Option<f64>,
 }
 
 /// One burst as it is written.

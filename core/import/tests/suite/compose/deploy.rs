@@ -73,7 +73,7 @@ fn a_global_service_has_one_container_on_each_machine() {
 }
 
 #[test]
-fn jobs_of_a_swarm_end() {
+fn swarm_jobs_run_to_completion() {
     let opened = read(
         "services:
   once: {image: x, deploy: {mode: replicated-job, replicas: 4, max_concurrent: 2}}

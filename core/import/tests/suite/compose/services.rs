@@ -137,7 +137,7 @@ fn a_service_with_a_provider_has_no_image() {
 }
 
 #[test]
-fn a_service_may_be_called_x_something() {
+fn a_service_name_may_have_the_extension_prefix() {
     let opened = read(
         "x-common: &common {restart: always}
 services:

@@ -30,7 +30,7 @@ fn an_unset_variable_is_empty_and_reported() {
 }
 
 #[test]
-fn numbers_and_truth_values_may_come_out_of_variables() {
+fn numbers_and_booleans_may_come_from_variables() {
     let opened = read(
         "services:
   web:
