@@ -53,7 +53,7 @@ pub struct Builtin {
 
 /// The English title and summary in a built-in's file.
 #[derive(Default, Deserialize)]
-struct Head {
+/*>>TitleAndSummary*/ struct Head {
     title: String,
     summary: String,
 }
@@ -61,23 +61,25 @@ struct Head {
 impl Builtin {
     /// Returns the display title.
     pub fn title(&self) -> Text {
+let [chinese_title, _] = self.chinese;
         Text {
             en: from_text::<Head>(self.text).unwrap_or_default().title,
-            zh: self.chinese[0].to_owned(),
+            zh: chinese_title.to_owned(),
         }
     }
 
     /// Returns a summary of what the experiment demonstrates.
     pub fn summary(&self) -> Text {
+let [_, chinese_summary] = self.chinese;
         Text {
             en: from_text::<Head>(self.text).unwrap_or_default().summary,
-            zh: self.chinese[1].to_owned(),
+            zh: chinese_summary.to_owned(),
         }
     }
 
     /// Returns the search condition of a built-in that demonstrates a liveness failure, which
     /// violates no safety property.
-    pub(super) fn condition(&self) -> Option<Text> {
+    /*>>liveness_condition*/ pub(super) fn condition(&self) -> Option<Text> {
         match self.name {
             "live-partial-5" => {
                 Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替"))

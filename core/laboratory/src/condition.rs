@@ -15,7 +15,7 @@ pub(super) enum Condition {
 }
 
 /// Returns the text of the default condition.
-pub(super) fn any_violation() -> Text {
+/*>>any_violation_text*/ pub(super) fn any_violation() -> Text {
     text!("a property is violated", "有性质被违反")
 }
 
@@ -78,7 +78,7 @@ impl Condition {
 
     /// Returns the last line of the narrative of a run that meets the condition and ends with
     /// `violation`.
-    pub fn met_text(&self, violation: Option<Guarantee>) -> Text {
+    /*>>verdict_text*/ pub fn met_text(&self, violation: Option<Guarantee>) -> Text {
         let Text { en, zh } = match (self, violation) {
             (Self::Predicate(predicate), _) => Text::untranslated(predicate.text()),
             (_, Some(guarantee)) => return guarantee.headline(None),

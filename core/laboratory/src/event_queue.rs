@@ -16,7 +16,7 @@ struct EventKey {
 }
 
 /// The rank of messages and timers within an instant.
-pub(super) const DEFAULT_RANK: u8 = 1;
+/*>>DEFAULT_TIE_BREAK_RANK*/ pub(super) const DEFAULT_RANK: u8 = 1;
 
 /// A queue of pending events `E`, each for one lane (the index of a node). `T` identifies a
 /// replica's timers.
@@ -24,7 +24,7 @@ pub(super) const DEFAULT_RANK: u8 = 1;
 pub(super) struct EventQueue<E, T> {
     events: BTreeMap<EventKey, (usize, E)>,
     timers: BTreeMap<(usize, T), EventKey>,
-    last_number: u64,
+    /*>>last_sequence_number*/ last_number: u64,
 }
 
 impl<E, T: Copy + Ord> EventQueue<E, T> {
@@ -37,26 +37,26 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     }
 
     /// Returns a fresh sequence number.
-    pub fn next_number(&mut self) -> u64 {
+    /*>>next_sequence_number*/ pub fn next_number(&mut self) -> u64 {
         self.last_number += 1;
         self.last_number
     }
 
     pub fn push(&mut self, at: Time, rank: u8, lane: usize, event: E) {
-        let due = EventKey { time: at, rank, sequence_number: self.next_number() };
-        self.events.insert(due, (lane, event));
+        let key = EventKey { time: at, rank, sequence_number: self.next_number() };
+        self.events.insert(key, (lane, event));
     }
 
     pub fn next_time(&self) -> Option<Time> {
-        self.events.first_key_value().map(|(due, _)| due.time)
+        self.events.first_key_value().map(|(key, _)| key.time)
     }
 
     pub fn pop(&mut self) -> Option<(Time, usize, E)> {
-        self.events.pop_first().map(|(due, (lane, event))| (due.time, lane, event))
+        self.events.pop_first().map(|(key, (lane, event))| (key.time, lane, event))
     }
 
     /// Removes a lane's timers and events, except the events for which `survives` returns true.
-    pub fn crash(&mut self, lane: usize, survives: impl Fn(&E) -> bool) {
+    /*>>clear_lane*/ pub fn crash(&mut self, lane: usize, survives: impl Fn(&E) -> bool) {
         self.events.retain(|_, (owner, event)| *owner != lane || survives(event));
         self.timers.retain(|(owner, _), _| *owner != lane);
     }
@@ -72,24 +72,24 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         event: fn(T, u64) -> E,
     ) {
         self.cancel_timer(lane, timer);
-        let due = EventKey {
+        let key = EventKey {
             time: now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)),
             rank: DEFAULT_RANK,
             sequence_number: self.next_number(),
         };
-        self.events.insert(due, (lane, event(timer, due.sequence_number)));
-        self.timers.insert((lane, timer), due);
+        self.events.insert(key, (lane, event(timer, key.sequence_number)));
+        self.timers.insert((lane, timer), key);
     }
 
     pub fn cancel_timer(&mut self, lane: usize, timer: T) {
-        if let Some(due) = self.timers.remove(&(lane, timer)) {
-            self.events.remove(&due);
+        if let Some(key) = self.timers.remove(&(lane, timer)) {
+            self.events.remove(&key);
         }
     }
 
     /// Returns whether the timer with this sequence number has not been reset or cancelled since
     /// its event was popped.
-    pub fn is_current(&self, lane: usize, timer: T, number: u64) -> bool {
-        self.timers.get(&(lane, timer)).is_some_and(|due| due.sequence_number == number)
+    /*>>is_timer_current*/ pub fn is_current(&self, lane: usize, timer: T, number: u64) -> bool {
+        self.timers.get(&(lane, timer)).is_some_and(|key| key.sequence_number == number)
     }
 }

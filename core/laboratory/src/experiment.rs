@@ -15,7 +15,7 @@ use switchyard_session::link::{LINK_LIMIT, pack, unpack};
 
 /// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of
 /// them.
-pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
+/*>>SYSTEM_KEYS*/ pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
 /// The maximum length of a text that gets a link: browsers accept URLs of about 2 MB.
 const LINK_TEXT_MAX: usize = 1_000_000;
@@ -115,13 +115,13 @@ impl Experiment {
     }
 }
 
-pub(super) fn to_link(text: &str) -> Option<String> {
+/*>>encode_link*/ pub(super) fn to_link(text: &str) -> Option<String> {
     (text.len() <= LINK_TEXT_MAX).then(|| format!("{LINK_PREFIX}{}", pack(text.as_bytes())))
 }
 
 /// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any
 /// other input.
-pub(super) fn from_link(link: &str) -> Option<Result<String, String>> {
+/*>>decode_link*/ pub(super) fn from_link(link: &str) -> Option<Result<String, String>> {
     let payload = link
         .rsplit('#')
         .next()?

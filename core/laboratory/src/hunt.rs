@@ -23,10 +23,10 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
 use switchyard_scenario::{Scenario, VERSION};
 
-/// The number of initial seeds that leave the parameters unchanged: about half a second of walks,
-/// or of scenario runs below.
-const UNVARIED_WALKS: u64 = 3_000;
-const UNVARIED_WORLDS: u64 = 128;
+/// The number of initial seeds that leave a schedule's parameters unchanged: about half a second of random walks.
+/*>>UNVARIED_SCHEDULE_SEEDS*/ const UNVARIED_WALKS: u64 = 3_000;
+/// The number of initial seeds that leave a scenario's parameters unchanged: about half a second of runs.
+/*>>UNVARIED_SCENARIO_SEEDS*/ const UNVARIED_WORLDS: u64 = 128;
 /// The number of random walks that replace one run of a scenario.
 const WALKS_PER_WORLD: usize = 8;
 /// The injected bug that harms only liveness.
@@ -36,12 +36,12 @@ const LIVENESS_BUILTIN: &str = "live-stuck-candidate";
 
 /// The system that is searched.
 #[derive(Clone, Copy)]
-pub(super) enum Target<'a> {
+/*>>SearchTarget*/ pub(super) enum Target<'a> {
     Schedule(&'a Experiment, &'a Schedule),
     World(&'a Scenario),
 }
 
-pub(super) struct Hunt<'a> {
+/*>>CounterexampleSearch*/ pub(super) struct Hunt<'a> {
     target: Target<'a>,
     condition: Condition,
     /// YAML whose keys name the parameters that must not be varied. `None` disables all variation.
@@ -99,6 +99,7 @@ impl<'a> Hunt<'a> {
             (_, Some(original)) if original.mistake().is_none() && seed % 2 == 1 => {
                 self.wide_attempt(original, seed, &mut rng)
             }
+            // With an injected bug, a quarter of the seeds simulate only the control plane. One in 16 runs the user's scenario, if there is one, and the rest are random walks.
             (_, Some(original)) if original.mistake().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(original, seed, &mut rng)
             }
@@ -129,7 +130,7 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    fn wide_attempt(
+    /*>>attempt_with_wide_params*/ fn wide_attempt(
         &self,
         original: &ControlPolicy,
         seed: u64,
@@ -172,7 +173,7 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    fn wide_walk(&self, original: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
+    /*>>walk_with_wide_params*/ fn wide_walk(&self, original: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
         let control = wide_params::draw(&original.control, |key| self.can_vary(key), rng);
         self.walk(original, self.vary_learners(original, control, rng).timed(), seed)
     }
@@ -209,8 +210,7 @@ impl<'a> Hunt<'a> {
         self.walk(original, self.vary_learners(original, control, rng), seed)
     }
 
-    /// Returns `original` with `control` and sometimes a learner, or unchanged if that would make
-    /// too many replicas.
+    /// Returns `original` with `control` and, one time in 8, a learner if that is allowed. Returns it unchanged if that would make too many replicas.
     fn vary_learners(
         &self,
         original: &Schedule,
@@ -259,14 +259,14 @@ impl<'a> Hunt<'a> {
         seed: u64,
         rng: &mut Rng,
     ) -> Result<Option<Counterexample>, String> {
-        let stalls = original.mistake() == Some(LIVENESS_MISTAKE)
+        let seeks_liveness_failure = original.mistake() == Some(LIVENESS_MISTAKE)
             && matches!(self.condition, Condition::AnyViolation);
         let control = protocol_params::vary(
             original,
-            |key| self.can_vary(key) && (!stalls || key == "pre_vote"),
+            |key| self.can_vary(key) && (!seeks_liveness_failure || key == "pre_vote"),
             rng,
         );
-        let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == LIVENESS_BUILTIN)
+        let Some(builtin) = builtins().find(|builtin| seeks_liveness_failure && builtin.name == LIVENESS_BUILTIN)
         else {
             let (scenario, faults) = script::control_plane_scenario(control, seed)?;
             return script::counterexample(

@@ -15,7 +15,7 @@ const STEPS_MAX: usize = 200;
 /// A model with its settings, and the steps that it takes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "snake_case")]
-pub enum Textbook {
+/*>>TextbookModel*/ pub enum Textbook {
     /// Two-phase commit as specified by Gray and Lamport.
     TwoPhaseCommit {
         /// The number of resource managers.
@@ -106,7 +106,7 @@ impl Textbook {
     }
 }
 
-fn name(property: &str) -> Text {
+/*>>property_label*/ fn name(property: &str) -> Text {
     match property {
         "consistent" => text!("no manager commits while another aborts", "不会有的提交、有的中止"),
         "all_commit" => text!("all managers commit", "所有参与者都提交"),
@@ -165,7 +165,7 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     recording
 }
 
-fn draw(
+/*>>record_step*/ fn draw(
     recording: &mut Recording,
     Description { lane, received, sent, becomes: change, .. }: Description,
     at: i64,

@@ -14,7 +14,7 @@ use switchyard_diagram::{Text, text};
 
 /// The variations: a parameter, an alternative value, and its probability in eighths. If two
 /// entries for one parameter are drawn, the later wins.
-const VARIED: [(&str, Value, u64); 13] = [
+/*>>VARIATIONS*/ const VARIED: [(&str, Value, u64); 13] = [
     ("nodes", Value::Integer(4), 2),
     ("nodes", Value::Integer(5), 2),
     ("pre_vote", Value::Flag(false), 7),
@@ -30,7 +30,7 @@ const VARIED: [(&str, Value, u64); 13] = [
     ("drift", Value::Real(0.25), 7),
 ];
 
-/// Returns `original` with alternative values for some of the parameters that `can_vary` allows.
+/// Returns `original` with alternative values for some of the parameters that `can_vary` allows, or unchanged if the values drawn are invalid together.
 pub(super) fn vary(
     original: &ControlPolicy,
     can_vary: impl Fn(&str) -> bool,
@@ -48,7 +48,7 @@ pub(super) fn vary(
     if control.build().check().is_ok() { control } else { original.clone() }
 }
 
-/// Resets each parameter of `found` to its value in `original`, unless `holds` would become false.
+/// Resets each parameter of `found` to its value in `original`, unless the parameters would become invalid or `holds` would become false.
 pub(super) fn revert_unneeded(
     original: &ControlPolicy,
     mut found: ControlPolicy,

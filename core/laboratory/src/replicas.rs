@@ -36,9 +36,9 @@ use switchyard_trace::check::LogChecker;
 use switchyard_trace::predicate::{EventCategories, EventCategory};
 
 /// The maximum number of messages in flight. Further messages are lost.
-const NETWORK_MAX: usize = 250;
-/// The maximum number of deliveries in one `talk` step, since some protocols never stop sending.
-const TALK_MAX: usize = 200;
+/*>>IN_FLIGHT_MAX*/ const NETWORK_MAX: usize = 250;
+/// The maximum number of deliveries in one `talk` step, or of replies in one `exchange` step, since some protocols never stop sending.
+/*>>DELIVERIES_PER_STEP_MAX*/ const TALK_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
 struct Envelope {
@@ -71,8 +71,8 @@ pub(super) struct Replicas {
     /// The last entry that any replica but a follower has committed.
     decided_index: Index,
     /// The log index of the latest write that a client has observed.
-    read_floor: Index,
-    /// The number of steps taken of each kind, indexed by `Step::verb_index`.
+    /*>>latest_observed_write*/ read_floor: Index,
+    /// The number of steps taken of each kind, indexed by `Step::kind_index`.
     pub step_counts: [u8; Step::VERB_COUNT],
     pub violation: Option<(Guarantee, ReplicaId)>,
     /// The categories of the events that the last step caused.
@@ -165,7 +165,7 @@ impl Replicas {
     }
 
     /// Returns the messages that can arrive next, each with its serial number.
-    pub fn deliverable(&self) -> impl Iterator<Item = (usize, MessageRef)> {
+    /*>>deliverable_messages*/ pub fn deliverable(&self) -> impl Iterator<Item = (usize, MessageRef)> {
         let links =
             self.network.chunk_by(|left, right| (left.from, left.to) == (right.from, right.to));
         links.flat_map(|link| {
@@ -188,7 +188,7 @@ impl Replicas {
         })
     }
 
-    /// Applies `step`. Returns false, leaving the replicas unchanged, if the step is not enabled.
+    /// Applies `step`. Returns false if the step is not enabled or a property is already violated; then only `last_events` is cleared.
     pub fn take_step(&mut self, step: &Step) -> bool {
         self.last_events = EventCategories::default();
         let taken = self.violation.is_none() && self.try_to_take(step).is_some();
@@ -280,7 +280,7 @@ impl Replicas {
         Some(())
     }
 
-    pub fn is_ordered(&self) -> bool {
+    /*>>has_ordered_links*/ pub fn is_ordered(&self) -> bool {
         self.params.abilities().ordered_links
     }
 
@@ -308,11 +308,11 @@ impl Replicas {
     fn deliver(&mut self, index: usize) {
         let Envelope { from, to, message, serial } = self.network.remove(index);
         self.record_event(Event::Arrived(serial));
-        let checked = self.lease_clock.is_some().then(|| Arc::clone(&message));
+        let message_to_check = self.lease_clock.is_some().then(|| Arc::clone(&message));
         let reaction = self.call_handler(to, |replica, out| {
             replica.on_message(from, Arc::unwrap_or_clone(message), out)
         });
-        if let Some(rule) = checked.and_then(|message| reaction.violation(&message)) {
+        if let Some(rule) = message_to_check.and_then(|message| reaction.violation(&message)) {
             self.record_violation(rule, to);
         }
     }

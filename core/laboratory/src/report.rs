@@ -6,7 +6,7 @@ use switchyard_explore::{Expect, Report};
 
 /// A description of a laboratory input, and of the searches that it supports.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct About {
+/*>>LabInputInfo*/ pub struct About {
     /// The display title.
     pub title: Text,
     /// A description in one or two sentences.
@@ -45,7 +45,7 @@ pub struct Counterexample {
 
 /// Converts a model checker's report into an `Exploration`. `names` has one name per finding, and
 /// `to_yaml` turns a path into a scenario file.
-pub(super) fn exploration<S>(
+/*>>exploration_from_report*/ pub(super) fn exploration<S>(
     report: Report<S>,
     names: Vec<Text>,
     to_yaml: impl Fn(Vec<S>) -> String,

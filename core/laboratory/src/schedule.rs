@@ -89,9 +89,9 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// Returns the limits indexed by [`Step::verb_index`], with `None` for the steps that deliver
+    /// Returns the limits indexed by [`Step::kind_index`], with `None` for the steps that deliver
     /// or drop messages.
-    fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
+    /*>>by_step_kind*/ fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
         let Self {
             campaigns,
             timeouts,
@@ -212,7 +212,7 @@ impl Schedule {
         ]
     }
 
-    fn start(&self, recorded: bool) -> Replicas {
+    /*>>initial_replicas*/ fn start(&self, recorded: bool) -> Replicas {
         Replicas::new(&self.control, self.learners.into(), self.drift_ppm(), recorded)
     }
 
@@ -222,7 +222,7 @@ impl Schedule {
 
     /// Returns this schedule with the timing model enabled. The drift defaults to what the protocol
     /// allows, rounded down to a whole percent.
-    pub(super) fn timed(&self) -> Self {
+    /*>>with_timing_model*/ pub(super) fn timed(&self) -> Self {
         let percent = self.control.build().drift_allowed_ppm().unwrap_or(0) / 10_000;
         self.with_drift(self.at_most.drift.or(Some(DRIFT_MAX.min(f64::from(percent) / 100.0))))
     }
@@ -258,7 +258,7 @@ impl Schedule {
             )
     }
 
-    pub(super) fn conditions(&self) -> Vec<Text> {
+    /*>>suggested_conditions*/ pub(super) fn conditions(&self) -> Vec<Text> {
         let violations = self.guarantees().map(Guarantee::violation_text);
         [any_violation()]
             .into_iter()
@@ -283,7 +283,7 @@ impl Schedule {
 
     /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the
     /// parameters reset to those of `original` where possible.
-    pub(super) fn counterexample(
+    /*>>find_counterexample*/ pub(super) fn counterexample(
         mut self,
         original: &Self,
         condition: &Condition,
@@ -305,9 +305,8 @@ impl Schedule {
             replay(&schedule.start(false), &steps, condition).is_some()
         });
         self.steps = shorten(&self.start(false), steps, condition);
-        let violation = replay(&self.start(false), &self.steps, condition)?
-            .0
-            .violation
+        let (final_state, _) = replay(&self.start(false), &self.steps, condition)?;
+let violation = final_state.violation
             .map(|(guarantee, _)| guarantee);
         let learners =
             (self.learners != original.learners).then(|| format!("learners: {}", self.learners));
@@ -331,7 +330,7 @@ impl Schedule {
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }
 
-    /// Restores each setting of `original` under which `holds` stays true.
+    /// Restores each setting of `original` under which `holds` stays true. If the original drift cannot be restored, tries a drift of 0.
     fn revert_unneeded(&mut self, original: &Self, holds: impl Fn(&Self) -> bool) {
         if holds(&Self { learners: original.learners, ..self.clone() }) {
             self.learners = original.learners;
@@ -356,7 +355,7 @@ impl Schedule {
 
     /// Estimates the probability of `condition` after each step, from random walks that are a
     /// little longer than the rest of the run.
-    pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+    /*>>estimate_probabilities*/ pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         let mut replicas = self.start(false);
         let parsed = Condition::parse(condition, &replicas.names())?;
         let (_, length) = replay(&replicas, &self.steps, &parsed)
@@ -450,9 +449,9 @@ impl StateSpace {
         progress: &mut dyn FnMut(Progress) -> bool,
     ) -> Report<Step> {
         let mut report = explore(self, limits, progress);
-        for (finding, (.., test)) in report.findings.iter_mut().zip(&self.properties) {
+        for (finding, (.., check)) in report.findings.iter_mut().zip(&self.properties) {
             let Some(path) = &mut finding.path else { continue };
-            if matches!(test, PropertyCheck::NotViolated(Guarantee::Linearizability)) {
+            if matches!(check, PropertyCheck::NotViolated(Guarantee::Linearizability)) {
                 let end = path.iter().try_fold(self.start(), |state, step| self.next(&state, step));
                 path.extend(end.and_then(|end| end.probe_stale_read()).unwrap_or_default());
             }
@@ -461,7 +460,7 @@ impl StateSpace {
         report
     }
 
-    pub fn names(&self) -> Vec<Text> {
+    /*>>property_names*/ pub fn names(&self) -> Vec<Text> {
         self.properties.iter().map(|(name, ..)| name.clone()).collect()
     }
 }
@@ -492,7 +491,7 @@ impl Model for StateSpace {
     fn fingerprint(&self, state: &Replicas) -> u64 {
         let used: [u8; Step::VERB_COUNT] =
             std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
-        let met = self.properties.iter().fold(0_u64, |bits, (.., test)| match test {
+        let met = self.properties.iter().fold(0_u64, |bits, (.., check)| match check {
             PropertyCheck::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
             PropertyCheck::NotViolated(_) | PropertyCheck::WriteAnswered => bits,
         });
@@ -500,8 +499,8 @@ impl Model for StateSpace {
     }
 
     fn properties(&self) -> Vec<Property> {
-        let name = |test: &PropertyCheck| {
-            if let PropertyCheck::NotViolated(guarantee) = test {
+        let name = |check: &PropertyCheck| {
+            if let PropertyCheck::NotViolated(guarantee) = check {
                 guarantee.key()
             } else {
                 "sentence"
@@ -509,12 +508,13 @@ impl Model for StateSpace {
         };
         self.properties
             .iter()
-            .map(|(_, expect, test)| Property { name: name(test), expect: *expect })
+            .map(|(_, expect, check)| Property { name: name(check), expect: *expect })
             .collect()
     }
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
-        match &self.properties[property].2 {
+        let (.., check) = &self.properties[property];
+match check {
             PropertyCheck::NotViolated(Guarantee::Linearizability)
                 if state.probe_stale_read().is_some() =>
             {

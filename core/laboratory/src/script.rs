@@ -34,14 +34,15 @@ const STEPS_MAX: u64 = 2_000_000;
 const METRIC_INTERVAL: u64 = 128;
 /// The number of steps between liveness checks, which scan every unfinished task. Liveness is also
 /// checked at the end.
-const PROGRESS_EVERY: u64 = 4_096;
+/*>>LIVENESS_CHECK_INTERVAL*/ const PROGRESS_EVERY: u64 = 4_096;
 /// The time at which random faults end in a run that has no `until`.
 const DEFAULT_FAULTS_END: Time = Time(10_000_000);
-/// The number of equal intervals at which `futures` estimates a probability, and the maximum number
-/// of script times that it adds.
+/// The number of equal intervals at which the probability of a condition is estimated, and the maximum number of script times at which it is estimated too.
 const ESTIMATE_COUNT: u64 = 20;
+/// The maximum number of script steps listed as the causes of one estimate.
+const CAUSES_MAX: usize = 8;
 
-pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
+/*>>suggested_conditions*/ pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     let task_conditions =
         [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
     let task_conditions = task_conditions.into_iter().chain([Guarantee::Progress.violation_text()]);
@@ -56,7 +57,7 @@ pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
 
 /// Runs `scenario` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
 /// the parameters reset to those of `original` where possible.
-pub(super) fn counterexample(
+/*>>find_counterexample*/ pub(super) fn counterexample(
     scenario: &Scenario,
     original: Option<&ControlPolicy>,
     mut faults: Vec<Step>,
@@ -147,10 +148,12 @@ pub(super) fn control_plane_scenario(
         &AGAINST_SAFETY
     };
     let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
-    let (mut steps, end) = storm.generate(kinds, Storm::write, 40);
+    let turns = 40;
+let (mut steps, end) = storm.generate(kinds, Storm::write, turns);
     steps.retain(|step| step.input.is_supported(abilities).is_ok());
     keep_clocks_within_allowance(&scenario, &mut steps);
-    Ok((Scenario { until: Some(end + Duration::from_millis(400)), ..scenario }, steps))
+    let time_after_faults = Duration::from_millis(400);
+Ok((Scenario { until: Some(end + time_after_faults), ..scenario }, steps))
 }
 
 /// Clamps clock rates to the drift that the protocol allows. Leases assume that bound, so a run
@@ -170,8 +173,7 @@ fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
     }
 }
 
-/// Returns the random faults for `seed`. They fall in the first half of the run, so that later
-/// failures are due to the system itself.
+/// Returns the random faults for `seed`. They fall in the first half of the run, or before `DEFAULT_FAULTS_END` if it has no `until`, so that later failures are due to the system itself.
 pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
     let mut names = scenario.names();
@@ -184,12 +186,14 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     };
     names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
     let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
+    // Half of the seeds start their faults at time zero, and the others at a random whole millisecond.
     let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
     let message_delay = scenario
         .network
         .latency
         .as_ref()
         .map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    // Half of the seeds get a long sequence of faults, and the others a short one.
     let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
@@ -209,9 +213,9 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
         None if names.workers.is_empty() => Vec::new(),
         None => {
             let message_delay = Duration(end.0 / 400).max(message_delay);
-            Storm::new(rng, names.workers, start, message_delay)
-                .generate(&AGAINST_WORKERS, Storm::reboot, turns / 2)
-                .0
+            let (steps, _) = Storm::new(rng, names.workers, start, message_delay)
+.generate(&AGAINST_WORKERS, Storm::reboot, turns / 2);
+steps
         }
     };
     steps.retain(|step| step.at < end);
@@ -314,7 +318,7 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
 
 /// Estimates the probability of `condition` at times up to its first occurrence, by continuing the
 /// run with other seeds and without the rest of the script.
-pub(super) fn futures(
+/*>>estimate_probabilities*/ pub(super) fn futures(
     scenario: &Scenario,
     condition: &str,
     samples: u32,
@@ -330,6 +334,7 @@ pub(super) fn futures(
     };
     let hit = first_hit(&up_to(Time::NEVER), &parsed)?
         .ok_or_else(|| super::never_happens_error(condition))?;
+    // A continuation may take a quarter longer than the original run to meet the condition.
     let horizon = hit.at + Duration(hit.at.0 / 4);
     let scripted = script
         .iter()
@@ -357,7 +362,7 @@ pub(super) fn futures(
         let causes = script
             .iter()
             .filter(|step| Some(step.at) > since && step.at <= at)
-            .take(8)
+            .take(CAUSES_MAX)
             .map(describe)
             .collect();
         Ok(Chance { at: at.0 as i64, hits, samples, causes })

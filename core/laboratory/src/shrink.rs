@@ -4,6 +4,7 @@
 pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) -> bool) -> Vec<T> {
     loop {
         let count = items.len();
+        // Ranges of more than 4 items are tried only at multiples of their length, and shorter ones at every position.
         let halves = std::iter::successors(Some(count), |length| (*length > 4).then(|| length / 2));
         for length in halves.chain([3, 2, 1]).filter(|length| *length > 0) {
             for first in (0..count).rev().filter(|first| length <= 4 || first % length == 0) {
@@ -30,6 +31,7 @@ fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) ->
     /// The maximum length at which pairs are tried, since their number grows quadratically.
     const ITEMS_MAX: usize = 30;
     let count = if items.len() > ITEMS_MAX { 0 } else { items.len() };
+    // Adjacent pairs were already tried as ranges.
     let pairs = (0..count).flat_map(|first| (first + 2..count).map(move |second| (first, second)));
     let mut shorter = pairs.map(|(first, second)| {
         [&items[..first], &items[first + 1..second], &items[second + 1..]].concat()

@@ -113,11 +113,11 @@ impl Store {
     }
 
     /// Returns the consistency model that the history is checked against.
-    pub fn promised(&self) -> Level {
+    /*>>checked_consistency*/ pub fn promised(&self) -> Level {
         self.promise.unwrap_or(self.consistency)
     }
 
-    fn plan(&self) -> Plan {
+    /*>>control_plan*/ fn plan(&self) -> Plan {
         self.control.as_ref().map_or(Plan::None, |control| *control.build())
     }
 

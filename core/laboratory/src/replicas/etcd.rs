@@ -17,7 +17,7 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Index, REPLICAS_MAX, ReplicaSet, Role, Status, Term};
 use translate::{skip_entries, translate};
 
-/// The specification divides by a hundredth of the number of lines to report its progress.
+/// The minimum number of lines in a trace. The specification divides by a hundredth of the number of lines to report its progress, which must not be zero.
 const LINES_MIN: usize = 100;
 
 /// A schedule of Raft in the form of etcd's TLA+ trace specification.
@@ -88,7 +88,7 @@ struct Node {
     match_index: [Index; REPLICAS_MAX],
 }
 
-struct Sent {
+/*>>SentMessage*/ struct Sent {
     message: Message,
     sender_log: Vec<Term>,
     /// The index in [`Tracer::lines`] of the lines that send the message.
@@ -260,7 +260,7 @@ impl Tracer {
 impl Node {
     /// Returns whether only leader stickiness, which the specification lacks, explains this
     /// response to a vote request.
-    fn is_sticky(&self, request: &Message, response: &Message) -> bool {
+    /*>>is_refusal_due_to_stickiness*/ fn is_sticky(&self, request: &Message, response: &Message) -> bool {
         let last_entry = (self.log.last().copied().unwrap_or_default(), self.state.last);
         let could_vote = request.term == self.state.term
             && self.state.vote.is_none_or(|vote| vote == request.from)

@@ -42,13 +42,14 @@ impl LeaseClock {
     }
 
     /// Notes that `timer` is set, with a delay between `min` and `max`.
-    pub fn set(&mut self, timer: TimerId, min: Duration, max: Duration) {
+    /*>>set_timer*/ pub fn set(&mut self, timer: TimerId, min: Duration, max: Duration) {
         self.cancel(|pending| pending == timer);
         for lease in &mut self.leases {
             let index = lease.remaining_after.partition_point(|(other, _)| *other < timer);
             lease.remaining_after.insert(index, (timer, lease.remaining.saturating_sub(min.0)));
         }
-        if ends_a_lease(timer.1) {
+        let (_, timer_kind) = timer;
+if ends_a_lease(timer_kind) {
             let drift = u128::from(self.drift_ppm);
             let stretched = (u128::from(max.0) * (MILLION + drift)).div_ceil(MILLION - drift);
             let remaining = u64::try_from(stretched).unwrap_or(u64::MAX);
@@ -58,7 +59,7 @@ impl LeaseClock {
     }
 
     /// Removes the timers for which `matches` returns true.
-    pub fn cancel(&mut self, matches: impl Fn(TimerId) -> bool) {
+    /*>>cancel_timers*/ pub fn cancel(&mut self, matches: impl Fn(TimerId) -> bool) {
         self.leases.retain(|lease| !matches(lease.timer));
         for lease in &mut self.leases {
             lease.remaining_after.retain(|(timer, _)| !matches(*timer));
@@ -67,7 +68,7 @@ impl LeaseClock {
 
     /// Lets time pass until `timer` can fire. Returns the timers of the leases that are over by
     /// then.
-    pub fn wait_for(&mut self, timer: TimerId) -> Vec<TimerId> {
+    /*>>advance_until_due*/ pub fn wait_for(&mut self, timer: TimerId) -> Vec<TimerId> {
         for lease in &mut self.leases {
             if let Some(&(_, remaining)) =
                 lease.remaining_after.iter().find(|(other, _)| *other == timer)

@@ -51,7 +51,7 @@ impl Node {
 
 impl Replicas {
     /// Starts a new replica, or restarts an existing one from its disk.
-    pub(super) fn start(&mut self, id: ReplicaId) {
+    /*>>start_replica*/ pub(super) fn start(&mut self, id: ReplicaId) {
         if let Some(clock) = &mut self.lease_clock {
             clock.cancel(|(owner, _)| owner == id);
         }
@@ -186,7 +186,7 @@ impl Replicas {
         }
     }
 
-    fn observe(&mut self, id: ReplicaId, before: Status) {
+    /*>>check_and_record_status*/ fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
         let after = replica.status();
         let has_log_matching = replica.has_log_matching();

@@ -20,7 +20,7 @@ pub(super) enum Event {
     /// The arrival of the message with this serial number.
     Arrived(usize),
     /// A replica's status before and after a handler, and its vote afterwards.
-    Changed(ReplicaId, Status, Status, Option<ReplicaId>),
+    /*>>StatusChanged*/ Changed(ReplicaId, Status, Status, Option<ReplicaId>),
     Restarted(ReplicaId),
     WriteCalled(ReplicaId, u8),
     WriteAnswered(u8),
@@ -42,7 +42,7 @@ struct Recorder<'a> {
 
 /// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not
 /// enabled is skipped and noted in the recording's `facts`.
-pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
+/*>>record_steps*/ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
     let lanes = replicas.replica_set().iter().map(replica_name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
@@ -73,7 +73,7 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
 }
 
 /// Describes each step, with the term and the log of every replica that it changes.
-pub(crate) fn storyboard(
+/*>>describe_steps*/ pub(crate) fn storyboard(
     mut replicas: Replicas,
     control: &ControlPolicy,
     steps: &[Step],

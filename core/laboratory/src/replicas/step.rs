@@ -51,8 +51,7 @@ pub enum Step {
     Duplicate(MessageRef),
     /// `drop n1 n2`: all messages in flight from the first replica to the second are lost.
     Drop(ReplicaId, ReplicaId),
-    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none
-    /// is left.
+    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none is left, a property is violated or 200 have arrived.
     Talk(ReplicaSet),
 }
 
@@ -176,10 +175,10 @@ impl TryFrom<String> for Step {
 }
 
 impl Step {
-    pub(crate) const VERB_COUNT: usize = VERBS.len();
+    /*>>KIND_COUNT*/ pub(crate) const VERB_COUNT: usize = VERBS.len();
 
-    /// Returns the index of the step's kind, which is below [`Self::VERB_COUNT`].
-    pub(crate) fn verb_index(&self) -> usize {
+    /// Returns the index of the step's kind, which is below [`Self::KIND_COUNT`].
+    /*>>kind_index*/ pub(crate) fn verb_index(&self) -> usize {
         match self {
             Self::Campaign(_) => 0,
             Self::Timeout(_) => 1,

@@ -38,6 +38,7 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
                 delay,
             })
         };
+        // Start the period at a random whole millisecond.
         let at = Time(rng.below(end.0 / 1_000 + 1) * 1_000);
         steps.push(Step {
             at,

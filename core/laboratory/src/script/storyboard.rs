@@ -12,9 +12,8 @@ use switchyard_world::world::World;
 
 const ENTRIES_SHOWN: usize = 8;
 
-/// Appends to each line the term and the log of every replica that has changed since the previous
-/// line. `lines` must be in time order.
-pub(super) fn storyboard(
+/// Appends to each line the term and the log of every replica that is up and has changed since the previous line. `lines` must be in time order.
+/*>>add_replica_states*/ pub(super) fn storyboard(
     scenario: &Scenario,
     lines: impl Iterator<Item = (Time, Text)>,
 ) -> Result<Vec<Text>, String> {
@@ -55,11 +54,11 @@ fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
         .join(", ")
 }
 
-pub(super) fn with_time(at: Time, Text { en, zh }: &Text) -> Text {
+/*>>prefix_with_time*/ pub(super) fn with_time(at: Time, Text { en, zh }: &Text) -> Text {
     text!("{at}: {en}", "{at}：{zh}")
 }
 
-pub(super) fn describe(step: &Step) -> Text {
+/*>>describe_step*/ pub(super) fn describe(step: &Step) -> Text {
     let description = match &step.input {
         Input::Crash(node) => text!("{node} crashes.", "{node} 崩溃。"),
         Input::Restart(node) => text!("{node} restarts.", "{node} 重启。"),

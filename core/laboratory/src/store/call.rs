@@ -16,11 +16,10 @@ const BACKOFF: Duration = Duration::from_millis(20);
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReadTarget {
     Leader,
-    /// The contacted replica, once it has applied `revision` and an entry proposed at the time
-    /// `closed` or later.
+    /// The contacted replica, once it has applied `revision` and an entry proposed at the given time or later.
     Replica {
         revision: Revision,
-        closed: Time,
+        /*>>min_proposal_time*/ closed: Time,
     },
 }
 
@@ -28,7 +27,7 @@ pub(super) enum ReadTarget {
 pub(super) struct Call {
     pub client: usize,
     pub command: Command,
-    pub began: Time,
+    /*>>started_at*/ pub began: Time,
     target: ReadTarget,
     /// The lane (participant index) of the contacted node.
     to: usize,
@@ -36,7 +35,7 @@ pub(super) struct Call {
 
 impl Sim<'_> {
     /// Sends `command` to the node that `client` believes to be the leader.
-    pub fn call(&mut self, client: usize, command: Command) {
+    /*>>call_leader*/ pub fn call(&mut self, client: usize, command: Command) {
         self.call_at(
             client,
             command,
@@ -45,7 +44,7 @@ impl Sim<'_> {
         );
     }
 
-    pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
+    /*>>call_node*/ pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
         self.last_request_id += 1;
         self.calls
             .insert(self.last_request_id, Call { client, command, began: self.now, target, to });

@@ -21,7 +21,7 @@ const DURATION_MAX: Duration = Duration::from_secs(600);
 const DURATION_RANGE: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
 const POSITIVE_DURATION_RANGE: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
 
-type Checked = Result<(), String>;
+/*>>CheckResult*/ type Checked = Result<(), String>;
 
 impl Store {
     /// Checks that the fields are consistent and within their bounds.

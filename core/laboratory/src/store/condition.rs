@@ -19,12 +19,12 @@ pub(super) const VERDICT_WORK_MAX: Work = Work(2_000_000);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Condition {
     /// The store's consistency model, or the recipe's safety property, is violated.
-    Guarantee,
-    Not(Level),
-    Stale,
-    Lost,
+    /*>>GuaranteeViolated*/ Guarantee,
+    /*>>LevelViolated*/ Not(Level),
+    /*>>StaleRead*/ Stale,
+    /*>>LostWrite*/ Lost,
     TimedOut,
-    Refused,
+    /*>>RefusedWrite*/ Refused,
     /// The safety property with this key is violated.
     Violation(&'static str),
 }
@@ -128,7 +128,7 @@ impl Sim<'_> {
     }
 
     /// Returns the consistency check to apply to the history, if there is one.
-    pub fn question(&self, work: Work) -> Option<Question> {
+    /*>>consistency_query*/ pub fn question(&self, work: Work) -> Option<Question> {
         match self.store.recipe.as_ref().map(|recipe| recipe.kind) {
             None => self.store.promised().question(self.store.staleness, work),
             Some(Kind::Lock | Kind::Election) => {
@@ -150,11 +150,11 @@ impl Sim<'_> {
                 Question { consistency: Consistency::Session(guarantees), work, .. },
                 history,
             )) => {
-                let is_total = self.store.quorum.as_ref().is_none_or(|quorum| !quorum.write_back);
+                let is_write_order_total = self.store.quorum.as_ref().is_none_or(|quorum| !quorum.write_back);
                 let verdict =
                     session::check(&history, &self.write_order(&history), guarantees, work);
                 verdict.is_ok_and(|verdict| verdict.holds == Holds::No)
-                    && (is_total || self.history_violates_model(question))
+                    && (is_write_order_total || self.history_violates_model(question))
             }
             Some((question, history)) => is_refuted(&history, &question),
             None => false,

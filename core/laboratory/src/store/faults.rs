@@ -94,7 +94,8 @@ impl Sim<'_> {
         self.lanes[lane].down_since = Some(self.now);
         self.lanes[lane].deferred.clear();
         self.mark(lane, Severity::Fault, || text!("crashes", "崩溃"));
-        self.work += self.events.len() as u64 / 16;
+        // Scanning the queue costs one unit of work per 16 events.
+self.work += self.events.len() as u64 / 16;
         self.events.crash(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
         self.disconnect(lane);
         match lane.checked_sub(self.first_node()) {
@@ -168,7 +169,7 @@ impl Sim<'_> {
         }
     }
 
-    /// Adds `delay` to the links from `from` to `to`, or cuts them if `delay` is `None`.
+    /// Sets the extra delay of the links from `from` to `to` to `delay`, or cuts them if `delay` is `None`.
     fn impair(&mut self, [from, to]: [&str; 2], delay: Option<Duration>, label: &Text) {
         let receivers = self.lanes_named(to);
         for from in self.lanes_named(from) {
@@ -185,7 +186,7 @@ impl Sim<'_> {
 }
 
 /// Returns the display name of a link's receiver. The Chinese text puts spaces around a Latin name.
-fn peer(name: &str) -> Text {
+/*>>receiver_label*/ fn peer(name: &str) -> Text {
     match name {
         ALL => text!("the others", "其他各方"),
         LEADER => text!("the leader", "领导者"),

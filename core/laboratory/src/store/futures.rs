@@ -23,7 +23,7 @@ impl Store {
     ///
     /// # Errors
     /// Returns an error if [`Self::check`] fails or `condition` is not one of [`Self::conditions`].
-    pub fn futures(&self, seed: u64, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+    /*>>estimate_probabilities*/ pub fn futures(&self, seed: u64, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         self.check()?;
         let (condition, _) = self.parse_condition(condition)?;
         let mut full_run = Sim::with_recording(self, seed);
@@ -40,7 +40,7 @@ impl Store {
             let at = Time(end * interval / INTERVALS);
             sim.run_to(at);
             let mut causes: Vec<_> =
-                std::iter::from_fn(|| sentences.next_if(|sentence| sentence.0 < at.0 as i64))
+                std::iter::from_fn(|| sentences.next_if(|(time, ..)| *time < at.0 as i64))
                     .collect();
             // Prefer faults and violations to ordinary events, and later events to earlier ones.
             while causes.len() > CAUSES_MAX {

@@ -44,8 +44,8 @@ pub(super) struct Node {
     pending_effects: VecDeque<(Vec<Effect<Replica>>, bool)>,
     /// The time at which the last pending sync completes.
     synced_at: Time,
-    pub machine: Arc<StateMachine>,
-    pub applied: Index,
+    /*>>state_machine*/ pub machine: Arc<StateMachine>,
+    /*>>applied_index*/ pub applied: Index,
     /// The last term in which this node became the leader.
     led_term: Option<Term>,
     /// The unanswered client requests, by request ID.
@@ -88,7 +88,7 @@ impl Sim<'_> {
         }
     }
 
-    pub fn boot(&mut self, lane: usize) {
+    /*>>start_node*/ pub fn boot(&mut self, lane: usize) {
         if self.bounds_staleness() {
             self.schedule_after(Duration::ZERO, lane, Event::Tick);
         }
@@ -128,7 +128,7 @@ impl Sim<'_> {
     }
 
     /// Returns the lane of the leader with the highest term.
-    pub fn leader(&self) -> Option<usize> {
+    /*>>leader_lane*/ pub fn leader(&self) -> Option<usize> {
         let lanes = self.first_node()..self.first_node() + self.nodes.len();
         let term =
             |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
@@ -137,15 +137,14 @@ impl Sim<'_> {
 
     /// Returns the leader, if it has applied everything that earlier leaders committed and no
     /// running node knows of a later term.
-    pub fn current_leader(&self) -> Option<&Node> {
+    /*>>established_leader*/ pub fn current_leader(&self) -> Option<&Node> {
         let latest =
             self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
         Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
     }
 
-    /// Returns whether the leader's replicas have the same data as the leader, or `None` if there
-    /// is no current leader.
-    pub fn logs_agree(&self) -> Option<bool> {
+    /// Returns whether all nodes have the same data as the leader, or `None` if no leader is established. Under primary-backup, only the leader's peers must agree.
+    /*>>replicas_agree*/ pub fn logs_agree(&self) -> Option<bool> {
         let leader = self.current_leader()?;
         let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
         let peers = |replica: &Replica| {
@@ -210,7 +209,7 @@ impl Sim<'_> {
 
     /// Applies timer effects immediately, and the other effects once all earlier writes are
     /// durable.
-    fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
+    /*>>process_outbox*/ fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
         let effects = out.into_effects();
         for effect in &effects {
             match *effect {
@@ -274,7 +273,8 @@ impl Sim<'_> {
         }
         self.answer_reads(lane);
         if let Some((index, state)) = snapshot {
-            self.work += state.etcd.keys().len() as u64 / 4;
+            // A snapshot costs one unit of work per 4 keys.
+self.work += state.etcd.keys().len() as u64 / 4;
             self.call_handler(lane, true, |replica, out| {
                 replica.on_request(Request::Snapshot { index, state, bytes: 1 }, out)
             });

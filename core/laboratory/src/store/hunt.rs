@@ -79,7 +79,7 @@ impl Store {
 
     /// Returns this store, either unchanged or with the random faults of `seed`, if `condition`
     /// holds in its run.
-    pub(super) fn counterexample(&self, seed: u64, condition: Condition) -> Option<Self> {
+    /*>>counterexample_for_seed*/ pub(super) fn counterexample(&self, seed: u64, condition: Condition) -> Option<Self> {
         let mut sim = Sim::new(self, seed);
         sim.run_to(Time::NEVER);
         if sim.holds(condition) {
@@ -102,22 +102,22 @@ impl Store {
             sim.holds(condition).then_some((sim.now, sim.cost()))
         };
         let (end, cost) = run(Time::NEVER)?;
-        let mut low = 0;
-        let mut high = end.0 / 1_000 + 1;
+        let mut low_ms = 0;
+        let mut high_ms = end.0 / 1_000 + 1;
         let mut repeats = BISECTION_BUDGET / cost.max(1);
-        while low + 1 < high && repeats > 0 {
-            let middle = low.midpoint(high);
+        while low_ms + 1 < high_ms && repeats > 0 {
+            let middle = low_ms.midpoint(high_ms);
             if run(Time(middle * 1_000)).is_some() {
-                high = middle;
+                high_ms = middle;
             } else {
-                low = middle;
+                low_ms = middle;
             }
             repeats -= 1;
         }
-        Some(Time(high * 1_000))
+        Some(Time(high_ms * 1_000))
     }
 
-    fn steps(&self) -> usize {
+    /*>>step_count*/ fn steps(&self) -> usize {
         let rounds = self.recipe.as_ref().map_or(0, |recipe| recipe.rounds * self.clients.count);
         self.script.len() + (self.clients.operations + rounds) as usize
     }
@@ -139,6 +139,7 @@ impl Store {
             / 400;
         for _ in 0..=rng.below(3) {
             let at = start + rng.below(end.saturating_sub(start) + 1);
+            // Half of the faults are shortened to a quarter.
             let length = 1 + (rng.below(longest + 1) >> (2 * rng.below(2)));
             let [fault, recovery] =
                 self.fault(&mut rng, &participants, Duration::from_millis(length / 2 + 1));
@@ -149,7 +150,7 @@ impl Store {
     }
 
     /// Returns a random fault and the step that ends it.
-    fn fault(&self, rng: &mut Rng, participants: &[String], delay: Duration) -> [Step; 2] {
+    /*>>random_fault*/ fn fault(&self, rng: &mut Rng, participants: &[String], delay: Duration) -> [Step; 2] {
         let pick =
             |rng: &mut Rng, names: &[String]| names[rng.below(names.len() as u64) as usize].clone();
         let (clients, nodes) = participants.split_at(self.clients.count as usize);

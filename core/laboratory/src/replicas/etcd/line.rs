@@ -11,16 +11,16 @@ const FIRST_TIME: usize = 1_000_000_000;
 /// The state of a replica in the specification, which has no pre-candidates and a durable commit
 /// index.
 #[derive(Clone, Copy, Default)]
-pub(super) struct State {
+/*>>ReplicaState*/ pub(super) struct State {
     pub role: Role,
     pub term: Term,
     pub vote: Option<ReplicaId>,
     pub commit: Index,
-    pub last: Index,
+    /*>>last_index*/ pub last: Index,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Kind {
+/*>>MessageKind*/ pub(super) enum Kind {
     Vote,
     VoteResponse,
     Append,
@@ -37,7 +37,7 @@ pub(super) struct Message {
     /// acknowledged.
     pub index: Index,
     pub log_term: Term,
-    pub entries: usize,
+    /*>>entry_count*/ pub entries: usize,
     pub commit: Index,
     pub reject: bool,
 }
@@ -50,7 +50,7 @@ pub(super) enum Action {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Line {
+/*>>TraceLine*/ pub(super) struct Line {
     pub id: ReplicaId,
     pub state: State,
     pub action: Action,
@@ -72,7 +72,7 @@ impl Message {
     }
 
     /// Returns the index of the last entry of an append.
-    pub fn end(&self) -> Index {
+    /*>>last_entry_index*/ pub fn end(&self) -> Index {
         self.index.plus(self.entries)
     }
 

@@ -6,12 +6,12 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::raft::{Appended, Campaign, Message as Raft};
 use switchyard_consensus::{AnyMessage, Index, Term};
 
-/// Returns `None` for a message that the specification does not have.
+/// Converts a Raft message to etcd's form. Returns `None` for a message that the specification does not have.
 ///
 /// A snapshot becomes an append of the entries that it covers. The specification's own `MsgSnap` is
 /// such an append too, but it has no effect on a follower that has committed anything, and no line
 /// can receive its response.
-pub(super) fn translate(
+/*>>to_etcd_message*/ pub(super) fn translate(
     from: ReplicaId,
     to: ReplicaId,
     message: &AnyMessage<u8, Register>,
