@@ -17,7 +17,7 @@ use std::collections::BinaryHeap;
 
 /// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
 /// first, which instantiates the standard sort at each call site.
-pub trait Gather: Iterator + Sized {
+/*>>CollectOrdered*/ pub trait Gather: Iterator + Sized {
     /*>>collect_by_insertion*/ fn gather<C: Default + Extend<Self::Item>>(self) -> C {
         let mut collection = C::default();
         collection.extend(self);

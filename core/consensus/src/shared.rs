@@ -59,7 +59,7 @@ pub struct Status {
 }
 
 /// The parameters of a protocol.
-pub trait Settings: Copy + Debug + PartialEq + 'static {
+/*>>ProtocolParams*/ pub trait Settings: Copy + Debug + PartialEq + 'static {
     /// Checks that the parameters are consistent with each other.
     ///
     /// # Errors
@@ -145,7 +145,7 @@ pub trait PeerMessage: Value {
 }
 
 /// The identifier of a protocol's timer.
-pub trait Named: Copy + Ord + Hash + Debug + 'static {
+/*>>ProtocolTimer*/ pub trait Named: Copy + Ord + Hash + Debug + 'static {
     /// Returns the timer's purpose.
     fn alarm(&self) -> Alarm;
 }

@@ -211,7 +211,7 @@ pub trait Balancer: Send {
 
     /// Passes the queue's full record of the next task to a scripted balancer.
     #[doc(hidden)]
-    fn show(&mut self, _item: &Item) {}
+    /*>>set_next_item*/ fn show(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the balancer, including its state.
     fn boxed_clone(&self) -> Box<dyn Balancer>;

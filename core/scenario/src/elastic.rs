@@ -27,7 +27,7 @@ pub struct Autoscale {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-pub struct Horizontal {
+/*>>HorizontalScaling*/ pub struct Horizontal {
     /// Name of the service to scale.
     pub service: String,
     /// Class of the tasks that the service serves; needs early binding.
@@ -93,7 +93,7 @@ pub enum ScaleMetric {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
-pub struct Pace {
+/*>>ScalingBehaviour*/ pub struct Pace {
     /// Stabilisation window: the autoscaler scales only as far as every recommendation within it
     /// agrees. Default: 0 s up, 5 minutes down.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -137,7 +137,7 @@ pub struct PacePolicy {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-pub struct Scheduled {
+/*>>ScheduledMinimum*/ pub struct Scheduled {
     /// Start time of the period.
     pub at: Time,
     /// Length of the period.

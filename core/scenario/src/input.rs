@@ -365,7 +365,7 @@ pub struct Rollout {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum ChangeWay {
+/*>>MembershipMethod*/ pub enum ChangeWay {
     /// Joint consensus: all members change at once.
     #[default]
     Joint,
@@ -377,7 +377,7 @@ pub enum ChangeWay {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum ReadWay {
+/*>>ControlReadMode*/ pub enum ReadWay {
     /// Stale read: answered at once from the node's local state.
     Stale,
     /// Read index: answered after a majority has confirmed the leader.

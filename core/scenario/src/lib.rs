@@ -179,7 +179,7 @@ macro_rules! with_task_attributes {
 
         impl $name {
             /// Returns the task attributes that this value sets.
-            pub fn traits(&self) -> TaskTraits<'_> {
+            pub fn declared_attributes(&self) -> TaskTraits<'_> {
                 TaskTraits {
                     priority: self.priority,
                     cpu: self.cpu,
@@ -194,6 +194,11 @@ macro_rules! with_task_attributes {
                     region: self.region.as_deref(),
                     key: self.key.as_deref(),
                 }
+            }
+
+            /// The older name of [`Self::declared_attributes`].
+            pub fn traits(&self) -> TaskTraits<'_> {
+                self.declared_attributes()
             }
         }
     };
@@ -565,7 +570,7 @@ pub struct Network {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-pub struct Place {
+/*>>GeoLocation*/ pub struct Place {
     /// Latitude, in degrees north from -90 to 90.
     pub latitude: f64,
     /// Longitude, in degrees east from -180 to 180.

@@ -78,7 +78,7 @@ impl Source {
         tasks: &mut usize,
     ) -> CheckResult {
         check_name("class", Some(&self.class))?;
-        let defaults = self.traits();
+        let defaults = self.declared_attributes();
         check_attributes(&defaults, regions)?;
         // `Scenario` stores only the first of a source's calls, so any caller might reach this
         // source. One that is never called gets a note instead of an error.
@@ -156,7 +156,7 @@ impl Source {
                 return Err(add_path(Problem::new("", "a time beyond 285 years")));
             }
             check_range("output", task.output, 0.0, 1e12).map_err(add_path)?;
-            let attributes = task.traits();
+            let attributes = task.declared_attributes();
             check_attributes(&attributes, regions).map_err(add_path)?;
             let attributes = attributes.or(*defaults);
             let demand = (attributes.cpu, attributes.memory, attributes.disk);

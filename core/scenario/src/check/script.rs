@@ -564,7 +564,7 @@ fn check_submit(
     if *tasks > TASKS {
         return Err(Problem::new("count", format!("more than {TASKS} tasks in all")));
     }
-    let attributes = submit.traits();
+    let attributes = submit.declared_attributes();
     check_attributes(&attributes, regions)?;
     largest.check(&attributes)
 }

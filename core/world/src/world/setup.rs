@@ -335,7 +335,7 @@ impl Setup {
         {
             Arc::make_mut(&mut self.keys).intern(key);
         }
-        let mut attributes = self.task_attributes(source.traits(), TaskAttributes::NONE);
+        let mut attributes = self.task_attributes(source.declared_attributes(), TaskAttributes::NONE);
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
@@ -392,7 +392,7 @@ impl Setup {
             arrival: task.arrival,
             work: task.work,
             attributes: self.task_attributes(
-                task.traits(),
+                task.declared_attributes(),
                 TaskAttributes {
                     io: plans.get(&index).copied().unwrap_or(attributes.io),
                     ..attributes

@@ -220,7 +220,7 @@ impl World {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
         let attributes =
-            self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+            self.setup.task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
         let fits = |worker: &Worker| {
             !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
         };
@@ -386,7 +386,7 @@ impl World {
     fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
         let Some(class) = self.class_by_name(&submit.class) else { return };
         let mut attributes =
-            self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
+            self.setup.task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
         if let Some(key) = &submit.key {
             attributes.key = self.keys.intern(key);
         }
