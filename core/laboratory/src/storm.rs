@@ -9,10 +9,10 @@ use switchyard_base::rng::Rng;
 use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Step};
 
 /// A fault generator, which appends one turn's steps to a storm's script.
-pub type Kind = fn(&mut Storm);
+/*>>FaultGenerator*/ pub type Kind = fn(&mut Storm);
 
 /// Fault generators that test the safety of a replicated log.
-pub const AGAINST_SAFETY: [Kind; 11] = [
+/*>>LOG_SAFETY_FAULTS*/ pub const AGAINST_SAFETY: [Kind; 11] = [
     |storm| _ = storm.split(),
     |storm| storm.on_random_node(Input::Timeout),
     Storm::lead_a_majority,
@@ -34,7 +34,7 @@ pub const AGAINST_SAFETY: [Kind; 11] = [
 ];
 
 /// Fault generators that test the reads and the liveness of a replicated log.
-pub const AGAINST_CLIENTS: [Kind; 7] = [
+/*>>READ_AND_LIVENESS_FAULTS*/ pub const AGAINST_CLIENTS: [Kind; 7] = [
     Storm::cut_link,
     |storm| {
         let drop_incoming = |to| Impair {
@@ -53,15 +53,15 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
 ];
 
-/// Fault generators that change the membership one node at a time.
-pub(super) const AGAINST_MEMBERS: [Kind; 3] = [
+/// Fault generators that test the removal of one member at a time.
+/*>>MEMBERSHIP_FAULTS*/ pub(super) const AGAINST_MEMBERS: [Kind; 3] = [
     Storm::remove_under_two_leaders,
     |storm| storm.on_random_node(Input::RemoveMember),
     Storm::lead_a_majority,
 ];
 
 /// Fault generators for workers.
-pub const AGAINST_WORKERS: [Kind; 4] = [
+/*>>WORKER_FAULTS*/ pub const AGAINST_WORKERS: [Kind; 4] = [
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
     |storm| storm.temporary_fault(Input::Pause, Input::Resume),
     |storm| storm.temporary_fault(Input::Isolate, |_| Input::Heal(All::All)),
@@ -74,9 +74,9 @@ pub const AGAINST_WORKERS: [Kind; 4] = [
 ];
 
 /// A builder of a random fault script.
-pub struct Storm {
+/*>>FaultStorm*/ pub struct Storm {
     rng: Rng,
-    /// Invariant: not empty.
+    /// The names of the nodes that faults can target. Invariant: not empty.
     nodes: Vec<String>,
     now: Time,
     hop_delay: Duration,
@@ -131,8 +131,8 @@ impl Storm {
         nodes
     }
 
-    /// Advances time by up to `hops` message delays, in whole milliseconds.
-    fn wait(&mut self, hops: u64) {
+    /// Advances time by a random number of whole milliseconds, from 1 ms up to `hops` message delays.
+    /*>>wait_up_to_hops*/ fn wait(&mut self, hops: u64) {
         self.now =
             self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop_delay.0 / 1_000));
     }
@@ -147,7 +147,7 @@ impl Storm {
     }
 
     /// Partitions a bare majority from the other nodes, and returns one node of that majority.
-    fn split(&mut self) -> String {
+    /*>>partition_off_majority*/ fn split(&mut self) -> String {
         let mut majority = self.shuffled_nodes();
         let rest = majority.split_off(self.nodes.len() / 2 + 1);
         let member = majority[0].clone();
@@ -156,7 +156,7 @@ impl Storm {
         member
     }
 
-    fn lead_a_majority(&mut self) {
+    /*>>campaign_in_majority*/ fn lead_a_majority(&mut self) {
         let node = self.split();
         self.add(Input::Timeout(node));
         self.wait(8);
@@ -164,7 +164,7 @@ impl Storm {
 
     /// Starts an election in which the candidate reaches a different majority in each round trip,
     /// and finally none.
-    fn lead_shifting_majorities(&mut self) {
+    /*>>campaign_in_shifting_majorities*/ fn lead_shifting_majorities(&mut self) {
         let node = self.split();
         self.add(Input::Timeout(node.clone()));
         self.now = self.now + Duration::from_millis(1);

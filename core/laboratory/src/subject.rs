@@ -29,8 +29,7 @@ pub struct LabInput {
     text: String,
     kind: Kind,
     builtin: Option<&'static Builtin>,
-    /// The source text followed by its overrides. A random search varies only the parameters that
-    /// are not named here.
+    /// The source text followed by its overrides. A random search varies only the parameters that are not named here, and varies none if this is `None`.
     fixed_yaml: Option<String>,
     /// Whether an exploration begins where the steps of the schedule end.
     after_steps: bool,
@@ -126,7 +125,7 @@ impl LabInput {
 
     /// Returns a description of the input and of the searches that it supports.
     pub fn about(&self) -> About {
-        let head = |title: &str, summary: &str| match self.builtin {
+        let with_title_and_summary = |title: &str, summary: &str| match self.builtin {
             Some(builtin) => {
                 About { title: builtin.title(), summary: builtin.summary(), ..About::default() }
             }
@@ -148,7 +147,7 @@ impl LabInput {
                     _ => Vec::new(),
                 },
                 explorable: experiment.schedule.is_some() || experiment.model.is_some(),
-                ..head(&experiment.title, &experiment.summary)
+                ..with_title_and_summary(&experiment.title, &experiment.summary)
             },
             Kind::Scenario(scenario) => About {
                 text,
@@ -160,7 +159,7 @@ impl LabInput {
                     .into_iter()
                     .chain(script::conditions(scenario))
                     .collect(),
-                ..head(&scenario.title, &scenario.summary)
+                ..with_title_and_summary(&scenario.title, &scenario.summary)
             },
             Kind::Recorded(_) => About { text, link: link(), ..About::default() },
         }
@@ -256,7 +255,7 @@ impl LabInput {
     }
 
     /// Returns caveats about the cases that an unsuccessful random search did not cover.
-    pub fn blind_spots(&self) -> Vec<Text> {
+    /*>>search_caveats*/ pub fn blind_spots(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => {
                 let clocks = scenario
@@ -321,7 +320,7 @@ impl LabInput {
     /// # Errors
     /// Returns an error if `condition` is invalid or does not hold in this run, or if the input
     /// cannot be searched.
-    pub fn futures(&self, condition: &str, samples: u32) -> Result<(Vec<Chance>, Scale), String> {
+    /*>>estimate_probabilities*/ pub fn futures(&self, condition: &str, samples: u32) -> Result<(Vec<Chance>, Scale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
         match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => {
@@ -377,9 +376,9 @@ fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, Str
     }
 }
 
-fn selection(overrides: &[(&str, &str)]) -> Result<Selection, String> {
+/*>>parse_log_selection*/ fn selection(overrides: &[(&str, &str)]) -> Result<Selection, String> {
     let mut selection = Selection::default();
-    let value = |key| overrides.iter().rfind(|entry| entry.0 == key).map(|entry| entry.1);
+    let value = |key| overrides.iter().rfind(|&&(path, _)| path == key).map(|&(_, value)| value);
     selection.pattern = value("pattern").map(str::to_owned);
     let number =
         value("execution").map_or(Some(0), |number| number.parse::<usize>().ok()?.checked_sub(1));

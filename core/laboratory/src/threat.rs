@@ -37,7 +37,7 @@ use switchyard_scenario::is_default;
 /// A cluster, its defences, what its clients do, and what an attacker can do and tries.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Threat {
+/*>>ThreatScenario*/ pub struct Threat {
     /// The length of the run. Default 1 s.
     #[serde(skip_serializing_if = "is_millis::<1000>")]
     pub until: Duration,
@@ -140,9 +140,8 @@ impl Threat {
         Self { defences: &self.defences ^ &BTreeSet::from([defence]), ..self.clone() }
     }
 
-    /// Returns the names of the clients, control nodes and workers. An index into this list is
-    /// called a lane; the attacker's lane comes last.
-    fn names(&self) -> Vec<String> {
+    /// Returns the names of the clients, control nodes and workers. An index into this list is called a lane. The attacker is not listed, and has the lane after the last worker.
+    /*>>participant_names*/ fn names(&self) -> Vec<String> {
         let numbered = |prefix, count| (1..=count).map(move |number| format!("{prefix}{number}"));
         let clients = self.clients.iter().map(|client| client.name.clone());
         clients
@@ -212,10 +211,10 @@ impl Defence {
 }
 
 /// Returns whether `value` equals `DEFAULT`, for `skip_serializing_if`.
-fn is<const DEFAULT: u8>(value: &u8) -> bool {
+/*>>equals_number*/ fn is<const DEFAULT: u8>(value: &u8) -> bool {
     *value == DEFAULT
 }
 
-fn is_millis<const DEFAULT: u64>(value: &Duration) -> bool {
+/*>>equals_millis*/ fn is_millis<const DEFAULT: u64>(value: &Duration) -> bool {
     *value == Duration::from_millis(DEFAULT)
 }

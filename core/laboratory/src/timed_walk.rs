@@ -81,8 +81,8 @@ pub(super) fn timed_walk(
     Some(steps)
 }
 
-/// Returns the steps that begin an episode. The walk skips those that are not possible.
-fn opening_steps(all: ReplicaSet, rng: &mut Rng) -> Vec<Step> {
+/// Returns the steps that begin an episode: a round of heartbeats and each replica's timeout, each with probability 3/4. The walk skips those that are not possible.
+/*>>episode_opening_steps*/ fn opening_steps(all: ReplicaSet, rng: &mut Rng) -> Vec<Step> {
     let mut steps = Vec::new();
     if rng.below(4) > 0 {
         steps.extend(all.iter().map(Step::Heartbeat));
@@ -105,6 +105,7 @@ struct Delays {
 }
 
 impl Delays {
+    /// Chooses the links that stall in this episode, each with probability 1/4.
     fn stall_links(&mut self, all: ReplicaSet, rng: &mut Rng) {
         let pairs = all
             .iter()

@@ -10,23 +10,23 @@ use switchyard_consensus::ReplicaSet;
 /// Each walk draws one weight per row, so that some walks omit the steps that would undo the effect
 /// of other steps (Groce and others, "Swarm Testing", 2012).
 const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
-    [2, 4, 4, 8],
-    [0, 0, 0, 1],
-    [0, 0, 1, 2],
-    [0, 0, 1, 3],
-    [0, 0, 2, 4],
-    [0, 0, 0, 4],
-    [0, 0, 0, 2],
-    [0, 0, 4, 12],
-    [2, 8, 12, 16],
-    [0, 0, 0, 3],
-    [0, 0, 0, 1],
-    [0, 0, 3, 8],
+    [2, 4, 4, 8], // campaign
+[0, 0, 0, 1], // timeout
+[0, 0, 1, 2], // heartbeat
+[0, 0, 1, 3], // timer
+[0, 0, 2, 4], // write
+[0, 0, 0, 4], // read
+[0, 0, 0, 2], // restart
+[0, 0, 4, 12], // deliver
+[2, 8, 12, 16], // exchange
+[0, 0, 0, 3], // duplicate
+[0, 0, 0, 1], // drop
+[0, 0, 3, 8], // talk
 ];
 
 /// Takes up to `length` random steps from `replicas`, and returns them as soon as `condition`
 /// holds.
-pub(super) fn walk(
+/*>>random_walk*/ pub(super) fn walk(
     mut replicas: Replicas,
     condition: &Condition,
     length: usize,
@@ -50,6 +50,7 @@ pub(super) fn walk(
             enabled.retain(|step| !matches!(step, Step::Deliver(target) | Step::Duplicate(target) if messages.iter().all(|(_, message)| message != target)));
         }
         for (_, message) in messages {
+            // Each further replica joins the `Talk` step with probability 1/4.
             let extra_replicas = replicas.replica_set().iter().filter(|_| rng.below(4) == 0);
             let talk = Step::Talk(extra_replicas.chain([message.from, message.to]).collect());
             enabled.extend([talk, Step::Drop(message.from, message.to), Step::Exchange(message)]);
@@ -62,7 +63,7 @@ pub(super) fn walk(
 }
 
 /// Chooses a kind of step by weight, and then one enabled step of that kind uniformly.
-pub(super) fn choose<'a>(
+/*>>choose_weighted_step*/ pub(super) fn choose<'a>(
     enabled: &'a [Step],
     weights: &[u64; Step::VERB_COUNT],
     rng: &mut Rng,
@@ -78,7 +79,7 @@ pub(super) fn choose<'a>(
 
 /// Replays `steps` until `condition` holds. Returns the resulting replicas and the number of steps
 /// used, or `None` if it never holds.
-pub(super) fn replay(
+/*>>replay_until*/ pub(super) fn replay(
     start: &Replicas,
     steps: &[Step],
     condition: &Condition,
@@ -93,11 +94,12 @@ pub(super) fn replay(
 
 /// Removes steps, and replaces pairs of steps by one `Step::Talk`, for as long as `condition` is
 /// still reached.
-pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condition) -> Vec<Step> {
+/*>>shrink_steps*/ pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condition) -> Vec<Step> {
     let mut holds = |steps: &[Step]| replay(start, steps, condition).is_some();
     let groups = groups(start.replica_set());
     loop {
         steps = shrink(steps, &mut holds);
+        // Only steps that are at most 3 positions apart are merged.
         let pairs = (0..steps.len()).flat_map(|first| {
             (first + 1..steps.len().min(first + 4)).map(move |second| (first, second))
         });
@@ -119,7 +121,7 @@ pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condit
 }
 
 /// Returns all pairs of replicas, followed by all triples.
-fn groups(all: ReplicaSet) -> Vec<ReplicaSet> {
+/*>>pairs_and_triples*/ fn groups(all: ReplicaSet) -> Vec<ReplicaSet> {
     let larger = |group: ReplicaSet| {
         let highest = group.iter().last();
         all.iter().filter(move |id| Some(*id) > highest).map(move |id| group.with(id))

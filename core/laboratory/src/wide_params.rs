@@ -14,7 +14,7 @@ pub(super) const LEASE_KEYS: [&str; 5] =
     ["reads", "leader_stickiness", "lease", "drift", "election_timeout_min"];
 
 /// The values of numeric parameters. Durations are in milliseconds, and fractions in percent.
-const VALUES: [(&str, &[u32]); 14] = [
+/*>>CANDIDATE_VALUES*/ const VALUES: [(&str, &[u32]); 14] = [
     ("nodes", &[2, 4, 5, 5, 7]),
     ("backups", &[2, 3]),
     ("election_timeout_min", &[130, 200, 290]),
@@ -33,7 +33,7 @@ const VALUES: [(&str, &[u32]); 14] = [
 
 /// Returns `original` with random values for some of the parameters that `can_vary` allows. A value
 /// that conflicts with the others is skipped.
-pub(super) fn draw(
+/*>>randomise_params*/ pub(super) fn draw(
     original: &ControlPolicy,
     can_vary: impl Fn(&str) -> bool,
     rng: &mut Rng,
@@ -57,7 +57,8 @@ fn draw_value(param: &Param, rng: &mut Rng) -> Option<Value> {
             (0..options.len()).filter(|index| options[*index] != "local").collect();
         return Some(Value::Choice(checked[rng.below(checked.len() as u64) as usize]));
     }
-    if rng.below(4) > 0 {
+    // Any other parameter changes with probability 1/4.
+if rng.below(4) > 0 {
         return None;
     }
     if let ParamKind::Flag { default } = param.kind {

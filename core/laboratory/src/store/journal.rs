@@ -12,7 +12,7 @@ use switchyard_diagram::{Mark, Message, Severity, Span, Text, ViolatedProperty, 
 use switchyard_history::{Access, Action, History, Model, Operation, Outcome, Place, Value};
 
 /// The maximum number of messages, of marks and of spans in a recording. Later ones are dropped.
-pub(super) const DRAWN_MAX: usize = 4_000;
+/*>>RECORDED_ITEMS_MAX*/ pub(super) const DRAWN_MAX: usize = 4_000;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum JournalDetail {
@@ -27,21 +27,21 @@ pub(super) struct Journal {
     pub has_transactions: bool,
     /// The history. An operation's outcome is `Unknown` until it is answered.
     pub operations: Vec<Operation>,
-    /// The operations as steps of a script.
+    /// The clients' key-value operations as steps of a script. They are recorded only with `JournalDetail::Diagram`.
     pub steps: Vec<Step>,
     pub messages: Vec<Message>,
     pub marks: Vec<Mark>,
     pub spans: Vec<Span>,
     /// The first violation of each safety property.
     pub violations: Vec<ViolatedProperty>,
-    pub timeouts: usize,
-    /// The position of each write in the store's write order, by key and value.
+    /*>>timeout_count*/ pub timeouts: usize,
+    /// The position of each write in the store's write order, by key and value. A position is `(log index, 0)`, or `Version::stamp` in a quorum store.
     pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
     /// Writes whose log entry was replaced by another after they were applied.
     pub replaced_writes: BTreeSet<(String, u32)>,
     /// The number of times that a client acquired a lock, the leadership or a permit, or passed a
     /// barrier.
-    pub grants: usize,
+    /*>>acquisition_count*/ pub grants: usize,
     /// The maximum number of simultaneous holders.
     pub holders_max: usize,
     /// The arrivals at a barrier, as pairs of round and client.
@@ -116,7 +116,7 @@ impl Sim<'_> {
         }
     }
 
-    pub fn mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
+    /*>>record_mark*/ pub fn mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
         if self.journal.detail == JournalDetail::Diagram && self.journal.marks.len() < DRAWN_MAX {
             self.journal.marks.push(Mark {
                 lane,
@@ -127,7 +127,7 @@ impl Sim<'_> {
         }
     }
 
-    pub fn span(
+    /*>>record_span*/ pub fn span(
         &mut self,
         lane: usize,
         during: Range<Time>,
@@ -171,9 +171,8 @@ impl Sim<'_> {
         })
     }
 
-    /// Returns the calls, replies and marks as sentences in time order, each with its time and
-    /// severity.
-    pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
+    /// Returns the calls, replies and marks as sentences in time order, each with its time and severity. Acquire and release operations are left out.
+    /*>>event_descriptions*/ pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
         let mut calls = Vec::new();
         let mut answers = Vec::new();
         let entries = self
@@ -210,6 +209,7 @@ impl Sim<'_> {
         let mut events: Vec<_> = marks.chain(answers).chain(calls).collect();
         events.order_by_key(|(at, ..)| *at);
         let timed = |(at, severity, Text { en, zh }): (i64, Severity, Text)| {
+            // Round to the nearest 100 µs.
             let time = Duration((at as u64 + 50) / 100 * 100);
             (at, severity, text!("At {time}, {en}.", "{time} 时，{zh}。"))
         };

@@ -12,7 +12,7 @@ use switchyard_history::{Consistency, Question, Work};
 /// through the leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Level {
+/*>>ConsistencyLevel*/ pub enum Level {
     /// Reads are served by the leader, once it has confirmed its leadership.
     #[default]
     Linearizable,
@@ -42,7 +42,7 @@ pub enum Level {
 }
 
 impl Level {
-    /// All levels, strongest first.
+    /// All levels, from linearizable to eventual. Some of those in between are not comparable in strength.
     pub const ALL: [Self; 10] = [
         Self::Linearizable,
         Self::Sequential,
@@ -58,7 +58,7 @@ impl Level {
 
     /// Returns the query for the history checker, or `None` for eventual consistency, which
     /// concerns replica state that a history does not show.
-    pub(super) fn question(self, staleness: Duration, work: Work) -> Option<Question> {
+    /*>>checker_query*/ pub(super) fn question(self, staleness: Duration, work: Work) -> Option<Question> {
         let consistency = match self {
             Self::Linearizable => Consistency::Linearizable,
             Self::Sequential => Consistency::Sequential,
@@ -79,7 +79,7 @@ impl Level {
     }
 
     /// Returns the next stronger model, if any.
-    pub(super) fn stronger(self) -> Option<Self> {
+    /*>>next_stronger*/ pub(super) fn stronger(self) -> Option<Self> {
         Some(match self {
             Self::Linearizable => return None,
             Self::Sequential | Self::BoundedStaleness => Self::Linearizable,

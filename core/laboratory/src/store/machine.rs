@@ -20,7 +20,7 @@ use switchyard_history::store::zookeeper::{self, Answer, Mode, ZooKeeper};
 const DIRECTORY: &str = "/recipe";
 /// A throwaway session ID. Every read of the ZooKeeper tree sets a watch, so reads that need none
 /// use this session, which is closed immediately.
-const UNWATCHED: usize = usize::MAX;
+/*>>THROWAWAY_SESSION*/ const UNWATCHED: usize = usize::MAX;
 
 /// An etcd lease or a ZooKeeper session, which also identifies the client's watch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -73,7 +73,7 @@ pub(super) struct Item {
     pub path: String,
     pub value: u32,
     /// The revision of the item's last write (etcd), or its sequence number plus 1 (ZooKeeper).
-    pub order: i64,
+    /*>>order_key*/ pub order: i64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,6 +96,7 @@ impl Hash for StateMachine {
 }
 
 impl Session {
+    /// Packs the session into one integer, with the client in the low byte.
     fn id(self) -> usize {
         (self.number as usize) << 8 | usize::from(self.client)
     }
@@ -330,15 +331,15 @@ fn apply_to_tree(
     (succeeded, items)
 }
 
-fn equal(key: &str, target: Target) -> Compare {
+/*>>equality_check*/ fn equal(key: &str, target: Target) -> Compare {
     Compare { key: key.to_owned(), target, accepts: &[Ordering::Equal] }
 }
 
-fn item(key: &str, entry: &etcd::Entry) -> Item {
+/*>>item_from_entry*/ fn item(key: &str, entry: &etcd::Entry) -> Item {
     Item { path: key.to_owned(), value: as_u32(&entry.value), order: entry.mod_revision }
 }
 
-pub(super) fn int(value: u32) -> Value {
+/*>>int_value*/ pub(super) fn int(value: u32) -> Value {
     Value::Int(value.into())
 }
 

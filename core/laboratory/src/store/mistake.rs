@@ -15,7 +15,7 @@ const RELEASE_ANY: u32 = u32::MAX;
 impl Recipe {
     /// Returns whether `mistake: release_any` is set: a client releases the lock without checking
     /// that it is still the holder.
-    pub fn releases_any(&self) -> bool {
+    /*>>releases_without_owner_check*/ pub fn releases_any(&self) -> bool {
         self.permits == RELEASE_ANY
     }
 }

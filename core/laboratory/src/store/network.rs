@@ -121,6 +121,7 @@ impl Sim<'_> {
     pub fn send(&mut self, from: usize, to: usize, packet: Packet) {
         let is_ordered = matches!(packet, Packet::Peer { .. })
             && self.plan.params().is_some_and(|params| params.abilities().ordered_links);
+        // Each directed link has its own random stream, with the receiver in the low byte.
         let latency = self.latency.sample(&mut self.rng_for(DrawPurpose::Latency, from << 8 | to));
         let link = &mut self.links[from][to];
         if link.is_cut && is_ordered {
@@ -197,7 +198,7 @@ impl Sim<'_> {
     }
 
     /// Restores every link. Ordered connections resend the packets that a cut held back.
-    pub fn heal(&mut self) {
+    /*>>heal_links*/ pub fn heal(&mut self) {
         for (from, to) in pairs(self.lane_names.len()) {
             let link = &mut self.links[from][to];
             link.is_cut = false;

@@ -34,6 +34,14 @@ pub(super) struct Version {
 /// The stored versions of a key. Invariant: sorted by `stamp`, and none supersedes another.
 pub(super) type Siblings = Vec<Version>;
 
+impl Version {
+/// Returns the history index of the write that created this version.
+pub fn operation_index(&self) -> usize {
+let (_, index) = self.stamp;
+index
+}
+}
+
 #[derive(Clone, Default)]
 pub(super) struct QuorumState {
     /// The stored versions, by node and key. Like the hints, they survive a crash.
@@ -56,7 +64,7 @@ struct Round {
     /// The value to write, or `None` for a read.
     value: Option<u32>,
     is_storing: bool,
-    /// The lanes that have answered in this phase.
+    /// The participant indices of the nodes that have answered in this phase.
     answered: BTreeSet<usize>,
     /// The versions that each replica returned, updated when the replica is repaired.
     replies: Vec<(usize, Siblings)>,
@@ -127,7 +135,7 @@ impl<'a> Sim<'a> {
         versions: Siblings,
     ) {
         let quorum = self.quorum();
-        let is_open = self.is_open(client, op);
+        let is_pending = self.is_open(client, op);
         let round = &mut self.quorum_state.rounds[op];
         if round.is_storing {
             return;
@@ -138,9 +146,9 @@ impl<'a> Sim<'a> {
         round.replies.push((lane, versions));
         match round.value {
             _ if round.answered.len() < quorum.r as usize => {}
-            _ if !is_open => self.repair(client, op),
+            _ if !is_pending => self.repair(client, op),
             Some(value) => {
-                let highest = round.newest.last().map_or(0, |version| version.stamp.0);
+                let highest = round.newest.last().map_or(0, |&Version { stamp: (counter, _), .. }| counter);
                 self.write(client, op, value, highest + 1);
             }
             None if quorum.write_back => {
@@ -239,7 +247,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    fn is_open(&self, client: usize, op: usize) -> bool {
+    /*>>is_pending*/ fn is_open(&self, client: usize, op: usize) -> bool {
         self.clients[client].open_operation.is_some_and(|(open, _)| open == op)
     }
 
@@ -264,6 +272,7 @@ impl<'a> Sim<'a> {
             self.request(client, op, lane, None);
         }
         if self.quorum().sloppy {
+// Spare nodes are tried after a quarter of the client's timeout.
             self.schedule_after(
                 Duration(self.store.clients.timeout.0 / 4),
                 client,
@@ -272,7 +281,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
+    /*>>send_replica_request*/ fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
         let round = &self.quorum_state.rounds[op];
         let packet = if round.is_storing {
             Packet::Put {
@@ -287,7 +296,7 @@ impl<'a> Sim<'a> {
         self.send(client, lane, packet);
     }
 
-    fn repair(&mut self, client: usize, op: usize) {
+    /*>>send_read_repairs*/ fn repair(&mut self, client: usize, op: usize) {
         if !self.quorum().read_repair {
             return;
         }
@@ -295,7 +304,8 @@ impl<'a> Sim<'a> {
         let homes: Vec<_> = self.preference_list(&key).take(self.quorum().n as usize).collect();
         for (index, (lane, versions)) in replies.iter().enumerate() {
             if *versions != newest && homes.contains(lane) {
-                self.quorum_state.rounds[op].replies[index].1.clone_from(&newest);
+                let (_, replica_versions) = &mut self.quorum_state.rounds[op].replies[index];
+replica_versions.clone_from(&newest);
                 self.send(
                     client,
                     *lane,
@@ -321,7 +331,7 @@ impl<'a> Sim<'a> {
 
 /// Adds the `versions` that nothing in `stored` supersedes, and removes those that they supersede.
 /// Returns whether `stored` changed.
-pub(super) fn merge(stored: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
+/*>>merge_versions*/ pub(super) fn merge(stored: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
     let replaces = |new: &Version, old: &Version| match rule {
         Versions::LastWriterWins => new.stamp >= old.stamp,
         Versions::Vectors => new.vector_clock.covers(&old.vector_clock),

@@ -24,9 +24,9 @@ pub(super) enum ClientTimer {
     Renew,
     /// The lease may be over by the client's own clock.
     LeaseExpiry,
-    /// The work is done.
+    /// The holder has worked for `Recipe::hold`.
     WorkDone,
-    /// The resource has not answered this write.
+    /// The timeout of the resource write with this index in the history.
     WriteTimeout(usize),
 }
 
@@ -167,7 +167,7 @@ impl<'a> Sim<'a> {
     }
 
     /// Reads the state that the client is waiting on.
-    pub fn poll(&mut self, client: usize) {
+    /*>>poll_awaited_state*/ pub fn poll(&mut self, client: usize) {
         let state = &mut self.recipe_clients[client];
         state.phase = Phase::Calling;
         state.is_notified = false;
@@ -197,11 +197,11 @@ impl<'a> Sim<'a> {
         );
     }
 
-    pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
+    /*>>record_recipe_call*/ pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
         self.recipe_clients[client].op = Some(self.record_call(client, name, key, action));
     }
 
-    pub fn close_op(&mut self, client: usize, outcome: Outcome) {
+    /*>>record_recipe_outcome*/ pub fn close_op(&mut self, client: usize, outcome: Outcome) {
         if let Some(op) = self.recipe_clients[client].op.take() {
             self.record_answer(op, outcome);
         }
@@ -245,7 +245,7 @@ impl<'a> Sim<'a> {
 
     /// Lets the client pass the barrier if all clients have arrived. Items are never deleted, and a
     /// client adds its next one only after passing, so the item count shows this.
-    fn at_barrier(&mut self, client: usize, items: &[Item]) {
+    /*>>try_pass_barrier*/ fn at_barrier(&mut self, client: usize, items: &[Item]) {
         let round = self.recipe_clients[client].session.number;
         let since = self.recipe_clients[client].since;
         if items.len() < round as usize * self.clients.len() {

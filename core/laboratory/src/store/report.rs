@@ -53,7 +53,7 @@ impl Sim<'_> {
 
     /// Returns the checker query for a store that guarantees only eventual consistency. The check
     /// passes if the replicas have converged.
-    fn eventual_question(&self) -> Option<Question> {
+    /*>>eventual_consistency_query*/ fn eventual_question(&self) -> Option<Question> {
         let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
         let question = Question {
             consistency: Consistency::EVENTUAL,
@@ -66,7 +66,7 @@ impl Sim<'_> {
     /// Returns whether all replicas of each key are equal. Returns `None` unless the run has
     /// settled with every fault repaired, since eventual consistency guarantees nothing before
     /// that.
-    pub fn converged(&self) -> Option<bool> {
+    /*>>replicas_converged*/ pub fn converged(&self) -> Option<bool> {
         if !self.has_healed() {
             return None;
         }
@@ -85,18 +85,18 @@ impl Sim<'_> {
         let entries = &self.journal.operations;
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
         let is_lost = |(key, write): &&(String, Version)| {
-            let beats = |older: &Version| match quorum.versions {
+            let supersedes_write = |older: &Version| match quorum.versions {
                 Versions::LastWriterWins => older.stamp > write.stamp,
                 Versions::Vectors => older.vector_clock.covers(&write.vector_clock),
             };
             let is_older =
-                |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
+                |other: &Version| entries[other.operation_index()].precedes(&entries[write.operation_index()]);
             self.quorum_state
                 .all_writes
                 .iter()
-                .any(|(other_key, other)| is_older(other) && other_key == key && beats(other))
+                .any(|(other_key, other)| is_older(other) && other_key == key && supersedes_write(other))
         };
-        self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.stamp.1]).collect()
+        self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.operation_index()]).collect()
     }
 
     /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the
@@ -132,11 +132,11 @@ impl Sim<'_> {
         self.end_reason == Some(EndReason::Settled) && self.is_fault_free()
     }
 
-    fn acknowledged(&self) -> impl Iterator<Item = &(String, Version)> {
+    /*>>acknowledged_writes*/ fn acknowledged(&self) -> impl Iterator<Item = &(String, Version)> {
         self.quorum_state
             .all_writes
             .iter()
-            .filter(|(_, write)| self.journal.operations[write.stamp.1].answered.is_some())
+            .filter(|(_, write)| self.journal.operations[write.operation_index()].answered.is_some())
     }
 
     /// Returns the versions of each key after merging the data and hints of all nodes.
@@ -178,7 +178,7 @@ impl Sim<'_> {
         Some(ViolatedProperty { promise: property, at: self.now.0 as i64, text })
     }
 
-    fn facts(&self) -> Vec<Text> {
+    /*>>summary_lines*/ fn facts(&self) -> Vec<Text> {
         let mut facts =
             if self.recipe_clients.is_empty() { self.data_facts() } else { self.recipe_facts() };
         let timeouts = self.journal.timeouts;
@@ -211,7 +211,7 @@ impl Sim<'_> {
         facts
     }
 
-    fn data_facts(&self) -> Vec<Text> {
+    /*>>data_summary_lines*/ fn data_facts(&self) -> Vec<Text> {
         let mut facts = self.verdict_facts();
         let lost = self.lost_writes().len();
         if lost > 0 || self.store.quorum.is_some() {
@@ -234,6 +234,7 @@ impl Sim<'_> {
                 "Acknowledged writes that a concurrent write replaced: {unseen}.",
                 "已确认却被并发写入覆盖的写入：{unseen} 次。",
             ));
+            // List at most 3 keys, to keep the summary short.
             for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3)
             {
                 let values = read_value(siblings);
@@ -263,7 +264,7 @@ impl Sim<'_> {
 
     /// Returns observations about the history beyond whether it meets the guaranteed consistency
     /// level.
-    fn verdict_facts(&self) -> Vec<Text> {
+    /*>>consistency_summary_lines*/ fn verdict_facts(&self) -> Vec<Text> {
         let (Some(history), guaranteed) = (self.history(), self.store.promised()) else {
             return Vec::new();
         };
@@ -271,13 +272,14 @@ impl Sim<'_> {
         let lags = staleness::lags(&history, VERDICT_WORK_MAX).ok().flatten().unwrap_or_default();
         let stale: Vec<_> =
             lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
-        if let Some(behind) = stale.iter().max() {
+        if let Some(max_lag) = stale.iter().max() {
             let count = stale.len();
             let reads = lags.len();
-            let behind = Duration(behind.div_ceil(100) * 100);
+            // Round up to a multiple of 100 µs.
+            let max_lag = Duration(max_lag.div_ceil(100) * 100);
             facts.push(text!(
-                "Stale reads: {count} of {reads}, up to {behind} behind.",
-                "{reads} 次读取中有 {count} 次读到旧值，最多落后 {behind}。",
+                "Stale reads: {count} of {reads}, up to {max_lag} behind.",
+                "{reads} 次读取中有 {count} 次读到旧值，最多落后 {max_lag}。",
             ));
         }
         let is_violated = self.holds(Condition::Not(guaranteed));
@@ -302,7 +304,7 @@ impl Sim<'_> {
         facts
     }
 
-    fn recipe_facts(&self) -> Vec<Text> {
+    /*>>recipe_summary_lines*/ fn recipe_facts(&self) -> Vec<Text> {
         let grants = self.journal.grants;
         let max_holders = self.journal.holders_max;
         let refused = self.journal.refused_writes;
@@ -326,6 +328,7 @@ impl Sim<'_> {
             )],
             Kind::Barrier | Kind::Queue => Vec::new(),
             Kind::Configuration => {
+                // The first client publishes, and all others watch.
                 let watchers = self.recipe_clients.len() - 1;
                 let current = self.recipe_clients[1..]
                     .iter()

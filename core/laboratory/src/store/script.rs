@@ -92,7 +92,7 @@ pub struct Transaction {
 /// An extra delay on one direction of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Slow {
+/*>>LinkDelay*/ pub struct Slow {
     /// The sender, or `all`.
     pub from: String,
     /// The receiver, or `all`.

@@ -25,7 +25,7 @@ pub(super) struct AcceptedCall {
     key: Option<String>,
     /// The log index, revision and closed timestamp that the node must reach before answering a
     /// read. `None` until the protocol provides the read index.
-    ready: Option<(Index, i64, Time)>,
+    /*>>read_precondition*/ ready: Option<(Index, i64, Time)>,
 }
 
 impl Sim<'_> {
@@ -91,12 +91,13 @@ impl Sim<'_> {
                 Some((*request_id, node.machine.read(call.key.as_ref()?)))
             })
             .collect();
-        self.work += node.accepted_calls.len() as u64 / 32;
+        // Scanning 32 calls counts as one unit of the run's work budget.
+self.work += node.accepted_calls.len() as u64 / 32;
         replies.into_iter().for_each(|(request_id, reply)| self.reply(lane, request_id, reply));
     }
 
     /// Applies the entry at `index`; the protocol's own entries have no proposal.
-    pub fn apply(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
+    /*>>apply_entry*/ pub fn apply(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
         self.work += 1;
         self.node_mut(lane).applied = index;
         self.compare_with_chosen(lane, index, proposal);
@@ -108,7 +109,7 @@ impl Sim<'_> {
         let mut woken = Vec::new();
         machine.closed_timestamp = machine.closed_timestamp.max(*at);
         let reply = machine.apply(command, &mut woken);
-        // A create scans the directory, like a list.
+        // Charge the run's work budget: 2 units for each item returned, or a flat 16 for a create, which scans the directory.
         self.work += if matches!(command, Command::Create { .. }) {
             16
         } else {
@@ -142,7 +143,7 @@ impl Sim<'_> {
 
     /// Starts the lease timers on a new leader. It does not know when sessions were renewed, so
     /// each gets its full TTL, as in etcd.
-    pub fn start_leading(&mut self, lane: usize) {
+    /*>>start_lease_timers*/ pub fn start_leading(&mut self, lane: usize) {
         let sessions: Vec<_> = self.node(lane).machine.sessions.keys().copied().collect();
         sessions.into_iter().for_each(|session| self.watch_lease(lane, session));
     }
@@ -158,13 +159,14 @@ impl Sim<'_> {
     /// Makes the leader append a timestamp to the log, so that a replica knows how stale it is even
     /// when no client writes.
     pub fn on_tick(&mut self, lane: usize) {
-        self.schedule_after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
+        // There are 4 ticks within each staleness bound.
+self.schedule_after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
         if self.is_leader(lane) {
             self.propose(lane, 0, Command::Tick);
         }
     }
 
-    fn watch_lease(&mut self, lane: usize, session: Session) {
+    /*>>schedule_lease_expiry*/ fn watch_lease(&mut self, lane: usize, session: Session) {
         if let Some((recipe, renewal)) =
             self.store.recipe.as_ref().zip(self.node(lane).machine.sessions.get(&session))
         {
@@ -172,6 +174,7 @@ impl Sim<'_> {
         }
     }
 
+    /// Proposes `command` at the node `lane`. `request_id` is 0 if no client waits for the reply.
     fn propose(&mut self, lane: usize, request_id: u64, command: Command) {
         let is_background = command.is_background();
         let command = Arc::new(Proposal { request_id, at: self.now, command });

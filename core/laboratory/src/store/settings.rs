@@ -45,7 +45,7 @@ pub struct Clients {
 /// The weight of each kind of operation. A kind that a file's `mix` omits has weight 0.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Mix {
+/*>>OperationMix*/ pub struct Mix {
     /// Reads of one key.
     #[serde(default, skip_serializing_if = "is_default")]
     pub read: u16,
@@ -95,7 +95,7 @@ pub struct Quorum {
 /// A rule that reconciles two versions of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Versions {
+/*>>ConflictResolution*/ pub enum Versions {
     /// The version with the higher timestamp wins.
     #[default]
     LastWriterWins,
@@ -129,7 +129,7 @@ pub struct Recipe {
 /// The coordination primitive that a recipe implements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Kind {
+/*>>RecipeKind*/ pub enum Kind {
     /// One holder at a time writes to a resource.
     #[default]
     Lock,
@@ -148,7 +148,7 @@ pub enum Kind {
 /// The data model under a recipe.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Style {
+/*>>DataModel*/ pub enum Style {
     /// Leases, revisions and persistent watches.
     #[default]
     Etcd,
@@ -156,8 +156,8 @@ pub enum Style {
     ZooKeeper,
 }
 
-const LATENCY: Distribution = Distribution::Exponential { mean: Duration::from_millis(5) };
-const THINK: Distribution = Distribution::Exponential { mean: Duration::from_millis(10) };
+/*>>DEFAULT_LATENCY*/ const LATENCY: Distribution = Distribution::Exponential { mean: Duration::from_millis(5) };
+/*>>DEFAULT_THINK_TIME*/ const THINK: Distribution = Distribution::Exponential { mean: Duration::from_millis(10) };
 const ONE_KEY: Keys = Keys { count: 1, skew: 0.0 };
 
 impl Default for Network {
@@ -216,11 +216,11 @@ impl Quorum {
     }
 }
 
-pub(super) fn is_millis<const MILLIS: u64>(length: &Duration) -> bool {
+/*>>equals_millis*/ pub(super) fn is_millis<const MILLIS: u64>(length: &Duration) -> bool {
     *length == Duration::from_millis(MILLIS)
 }
 
-pub(super) fn is_number<const NUMBER: u32>(number: &u32) -> bool {
+/*>>equals_number*/ pub(super) fn is_number<const NUMBER: u32>(number: &u32) -> bool {
     *number == NUMBER
 }
 

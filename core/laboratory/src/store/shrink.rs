@@ -19,7 +19,7 @@ const BUDGET: u64 = 1_000_000;
 const STEP_BUDGET: u64 = 4_000;
 /// The budget for trying other seeds on a script with all faults removed.
 const FAULTS_BUDGET: u64 = 50_000;
-/// Other seeds are tried once the script is this short.
+/// The maximum number of steps in a script for which other seeds are tried.
 const RESEEDED_STEPS_MAX: usize = 12;
 
 /// A store and a seed under which the condition holds.
@@ -45,7 +45,7 @@ impl Shrinker {
 
     /// Adopts `candidate` if it is valid and the condition holds in its run. Returns whether it was
     /// adopted.
-    fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
+    /*>>try_candidate*/ fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
         self.cost_spent += 1;
         if self.cost_spent >= BUDGET || candidate.check().is_err() {
             return false;
@@ -75,7 +75,7 @@ impl Shrinker {
         self.attempt(&candidate, self.seed);
     }
 
-    fn without(&self, index: usize) -> Store {
+    /*>>without_step*/ fn without(&self, index: usize) -> Store {
         let mut candidate = self.store.clone();
         candidate.script.remove(index);
         candidate
@@ -102,7 +102,7 @@ impl Shrinker {
                 || (1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, budget))
     }
 
-    fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
+    /*>>try_other_seeds*/ fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
         let end = (self.cost_spent + budget).min(BUDGET);
         let mut seed = 0;
         while self.cost_spent < end {

@@ -30,7 +30,7 @@ const WORK_MAX: u64 = 120_000;
 /// A run is cut off when the history has this many operations.
 const HISTORY_MAX: usize = 2_000;
 /// The time that replicas get to catch up after the last operation and the last fault.
-const SETTLE: Duration = Duration::from_secs(3);
+/*>>SETTLING_TIME*/ const SETTLE: Duration = Duration::from_secs(3);
 
 #[derive(Clone)]
 pub(super) enum Event {
@@ -60,7 +60,7 @@ pub(super) enum Event {
     Timer(AnyTimer, u64),
     Synced,
     Tick,
-    /// A session has gone without renewal since the renewal with this number.
+    /// The TTL of the session's renewal with this number is over. The leader ends the session unless it has been renewed since.
     Expire(Session, u64),
     ClientTimer(ClientTimer, Session),
 }
@@ -76,7 +76,7 @@ pub(super) enum DrawPurpose {
 }
 
 #[derive(Clone, Default)]
-pub(super) struct Lane {
+/*>>ParticipantState*/ pub(super) struct Lane {
     /// The time of the crash, while the participant is down.
     pub down_since: Option<Time>,
     pub paused_since: Option<Time>,
@@ -90,18 +90,19 @@ pub(super) struct Sim<'a> {
     pub seed: u64,
     pub now: Time,
     pub lane_names: Arc<[String]>,
-    pub plan: Plan,
+    /*>>protocol_plan*/ pub plan: Plan,
     pub latency: Sampler,
     pub think_sampler: Sampler,
     pub keys: KeySampler,
     pub events: EventQueue<Event, AnyTimer>,
-    pub work: u64,
+    /// The simulation effort so far, in the units of [`WORK_MAX`].
+    /*>>work_spent*/ pub work: u64,
     pub lanes: Vec<Lane>,
     /// The links, indexed by sender and then by receiver.
     pub links: Vec<Vec<Link>>,
     pub clients: Vec<Client>,
     /// The number of random operations still to be generated.
-    pub undrawn_count: u32,
+    /*>>random_operations_left*/ pub undrawn_count: u32,
     /// The last value generated for a write.
     pub last_drawn_value: u32,
     pub steps_left: usize,
@@ -123,9 +124,10 @@ pub(super) struct Sim<'a> {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum EndReason {
-    /// Nothing more would have happened.
+    /// No event is left, or the clients and the script are done and the replicas agree or have had 3 s to catch up.
     Settled,
     TimeLimit,
+    /// The run reached [`WORK_MAX`] or [`HISTORY_MAX`].
     CutOff,
 }
 
@@ -149,7 +151,7 @@ impl<'a> Sim<'a> {
         let scripted = store
             .script
             .iter()
-            .filter_map(|step| step.op()?.writes().iter().map(|write| write.1).max());
+            .filter_map(|step| step.op()?.writes().iter().map(|&(_, value)| value).max());
         let fences = store.recipe.as_ref().is_some_and(|recipe| recipe.fencing);
         let mut sim = Self {
             store,
@@ -161,7 +163,8 @@ impl<'a> Sim<'a> {
             think_sampler: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
             events: EventQueue::new(),
-            work: (count * count / 8 + store.script.len()) as u64,
+            // Setting up costs one unit for every 8 links and one for each script step.
+work: (count * count / 8 + store.script.len()) as u64,
             lanes: vec![Lane::default(); count],
             links: vec![vec![Link::default(); count]; count],
             clients: vec![Client::default(); clients],
@@ -221,7 +224,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    fn end(&self, next: Option<Time>) -> Option<EndReason> {
+    /*>>reason_to_end*/ fn end(&self, next: Option<Time>) -> Option<EndReason> {
         let Some(next) = next else { return Some(EndReason::Settled) };
         // The timers of a protocol never stop; quorums run until no message is left.
         let is_settled = |idle| {
@@ -237,7 +240,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn handle(&mut self, lane: usize, event: Event) {
+    /*>>handle_event*/ pub fn handle(&mut self, lane: usize, event: Event) {
         let fires_while_paused =
             matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
         match event {
@@ -281,23 +284,23 @@ impl<'a> Sim<'a> {
         Rng::at(self.seed, [(purpose as u64) << 32 | subject as u64, self.now.0 / 1_000])
     }
 
-    pub fn lane(&self, name: &str) -> Option<usize> {
+    /*>>lane_by_name*/ pub fn lane(&self, name: &str) -> Option<usize> {
         self.lane_names.iter().position(|candidate| candidate == name)
     }
 
     /// Returns the lane of the first node.
-    pub fn first_node(&self) -> usize {
+    /*>>first_node_lane*/ pub fn first_node(&self) -> usize {
         self.clients.len()
     }
 
     /// Returns whether any read relies on [`super::machine::StateMachine::closed_timestamp`].
-    pub fn bounds_staleness(&self) -> bool {
+    /*>>uses_bounded_staleness*/ pub fn bounds_staleness(&self) -> bool {
         let levels = self.store.script.iter().filter_map(|step| step.consistency);
         levels.chain([self.store.consistency]).any(|level| level == Level::BoundedStaleness)
     }
 }
 
-/// Returns the rank that orders a client's calls among events at the same time.
+/// Returns the rank that orders a client's calls among events at the same time. Rank 0 is for faults, and rank 1 for messages and timers.
 pub(super) fn call_rank(client: usize) -> u8 {
     2 + client as u8
 }

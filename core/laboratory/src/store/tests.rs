@@ -19,7 +19,8 @@ struct File {
 }
 
 fn builtin(name: &str) -> File {
-    from_text(BUILTINS.iter().find(|builtin| builtin.0 == name).unwrap().2).unwrap()
+    let (_, _, yaml, ..) = BUILTINS.iter().find(|(candidate, ..)| *candidate == name).unwrap();
+from_text(yaml).unwrap()
 }
 
 fn run_builtin(name: &str) -> Recording {
@@ -28,7 +29,7 @@ fn run_builtin(name: &str) -> Recording {
     store.run(seed)
 }
 
-fn store(text: &str) -> Store {
+/*>>parse_store*/ fn store(text: &str) -> Store {
     let store: Store = from_text(text).unwrap();
     store.check().unwrap();
     store
@@ -54,7 +55,7 @@ fn verdict_under(recording: &Recording, consistency: &str) -> Holds {
 
 /// Returns the results of the operations called `name`, in call order, with `?` for an unanswered
 /// one.
-fn answers(recording: &Recording, name: &str) -> Vec<String> {
+/*>>operation_results*/ fn answers(recording: &Recording, name: &str) -> Vec<String> {
     let named = recording
         .history
         .as_ref()
@@ -66,7 +67,7 @@ fn answers(recording: &Recording, name: &str) -> Vec<String> {
 }
 
 /// Returns the diagram annotations that contain `part`, each prefixed with its participant's name.
-fn marks(recording: &Recording, part: &str) -> Vec<String> {
+/*>>marks_containing*/ fn marks(recording: &Recording, part: &str) -> Vec<String> {
     let found = recording.marks.iter().filter(|mark| mark.text.en.contains(part));
     found.map(|mark| format!("{} {}", recording.lanes[mark.lane], mark.text.en)).collect()
 }

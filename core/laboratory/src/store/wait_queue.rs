@@ -24,11 +24,11 @@ use switchyard_base::clock::Duration;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
 
-/// The keys of the safety properties that are checked here.
-pub(super) const FENCING: &str = "fencing";
-pub(super) const MUTUAL_EXCLUSION: &str = "mutual_exclusion";
-pub(super) const ONE_LEADER: &str = "one_leader";
-pub(super) const PERMITS: &str = "permits";
+/// The key of the property that the resource accepts no write with an outdated fencing token.
+/*>>FENCING_PROPERTY*/ pub(super) const FENCING: &str = "fencing";
+/*>>MUTUAL_EXCLUSION_PROPERTY*/ pub(super) const MUTUAL_EXCLUSION: &str = "mutual_exclusion";
+/*>>ONE_LEADER_PROPERTY*/ pub(super) const ONE_LEADER: &str = "one_leader";
+/*>>PERMIT_LIMIT_PROPERTY*/ pub(super) const PERMITS: &str = "permits";
 
 const RENEWALS_PER_TTL: u64 = 3;
 
@@ -120,9 +120,8 @@ impl Sim<'_> {
                     client,
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
-                self.send(
-                    client,
-                    self.lane_names.len() - 1,
+                // The resource is the last participant.
+self.send(client, self.lane_names.len() - 1,
                     Packet::ResourceWrite { op, token: token.into() },
                 );
             }
@@ -172,7 +171,7 @@ impl Sim<'_> {
     }
 
     /// Records the time span during which the client believed that it was a holder.
-    pub fn end_holding(&mut self, client: usize) {
+    /*>>record_holding_span*/ pub fn end_holding(&mut self, client: usize) {
         let kind = self.recipe().kind;
         let state = &self.recipe_clients[client];
         if matches!(state.phase, Phase::Holding | Phase::Writing) {
@@ -218,7 +217,7 @@ impl Sim<'_> {
         }
     }
 
-    fn hold(&mut self, client: usize, token: u32) {
+    /*>>become_holder*/ fn hold(&mut self, client: usize, token: u32) {
         let kind = self.recipe().kind;
         let state = &mut self.recipe_clients[client];
         state.phase = Phase::Holding;
@@ -280,7 +279,7 @@ impl Sim<'_> {
         }
     }
 
-    fn leave(&mut self, client: usize) {
+    /*>>release*/ fn leave(&mut self, client: usize) {
         self.end_holding(client);
         self.recipe_clients[client].phase = Phase::Leaving;
         self.open_op(client, "release", self.lock_key(), Action::Release);

@@ -24,11 +24,11 @@ pub(super) struct Client {
     /// The zero-based index of the node that the client believes to be the leader.
     pub leader: usize,
     /// The highest store revision that the client has seen.
-    seen: Revision,
+    /*>>seen_revision*/ seen: Revision,
     /// The highest revision of a write that the client has read.
-    read: Revision,
+    /*>>read_revision*/ read: Revision,
     /// The revision of the client's last write.
-    written: Revision,
+    /*>>written_revision*/ written: Revision,
     /// The value and revision of the client's last write to each key.
     last_writes: BTreeMap<String, (u32, Revision)>,
     /// The value that the client last saw for each key.
@@ -47,13 +47,13 @@ impl Sim<'_> {
 
     /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk
     /// script has readable times.
-    pub fn think_end(&self, client: usize) -> Time {
+    /*>>sample_think_time_end*/ pub fn think_end(&self, client: usize) -> Time {
         let end =
             self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
     }
 
-    pub fn think(&mut self, client: usize) {
+    /*>>schedule_random_operation*/ pub fn think(&mut self, client: usize) {
         if self.undrawn_count > 0
             && self.now.0 >= self.store.clients.start.0
             && !self.clients[client].is_thinking
@@ -85,7 +85,7 @@ impl Sim<'_> {
         }
     }
 
-    pub fn call_script_step(&mut self, client: usize) {
+    /*>>start_queued_script_step*/ pub fn call_script_step(&mut self, client: usize) {
         let is_free = self.clients[client].open_operation.is_none()
             && self.lanes[client].paused_since.is_none();
         if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
@@ -151,7 +151,7 @@ impl Sim<'_> {
         self.finish_operation(client, Outcome::Ok(answer));
     }
 
-    fn draw(&mut self, client: usize, rng: &mut Rng) -> Op {
+    /*>>random_operation*/ fn draw(&mut self, client: usize, rng: &mut Rng) -> Op {
         let [read, write, cas, transaction] = self.store.clients.mix.weights();
         let kind = rng.below(read + write + cas + transaction);
         let key = key_name(self.keys.sample(rng));
@@ -173,7 +173,7 @@ impl Sim<'_> {
         }
     }
 
-    fn begin(&mut self, client: usize, mut step: Step) {
+    /*>>begin_operation*/ fn begin(&mut self, client: usize, mut step: Step) {
         let Some(op) = step.op() else { return };
         let (name, key, action) = match &op {
             Op::Read(key) if !self.journal.has_transactions => ("read", key.as_str(), Action::Read),
@@ -225,7 +225,7 @@ impl Sim<'_> {
         Some(ReadTarget::Replica { revision, closed: Time(closed) })
     }
 
-    fn any_replica(&self, client: usize) -> usize {
+    /*>>random_replica*/ fn any_replica(&self, client: usize) -> usize {
         // The last node of primary-backup is the view service, which has no data.
         let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
         self.first_node()

@@ -29,7 +29,7 @@ pub(super) struct AttackerState {
     pub attack_steps: Vec<AttackStep>,
     pub read_count: u32,
     pub dropped_count: u32,
-    /// The last packet read from each sender.
+    /// The last packet read from each sender, not counting handshakes.
     recorded: BTreeMap<usize, Packet>,
     /// The links on which the attacker drops packets, each with the end time.
     cuts: Vec<([String; 2], u64)>,
@@ -49,7 +49,7 @@ pub(super) struct AttackStep {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AttackOutcome {
     /// The attack has had no result so far.
-    Open,
+    /*>>Pending*/ Open,
     Succeeded,
     Refused(Refusal),
     /// The threat model does not give the attacker the required capability.
@@ -79,7 +79,7 @@ impl Sim<'_> {
     }
 
     /// Reveals a node's new secret to the attacker if that node is captured.
-    pub fn leak(&mut self, lane: usize, secret: Term) {
+    /*>>leak_if_captured*/ pub fn leak(&mut self, lane: usize, secret: Term) {
         if self.is_captured(lane) {
             self.learn(secret);
         }
@@ -129,7 +129,7 @@ impl Sim<'_> {
 
     /// Lets the attacker observe a packet sent by the cluster. Returns whether the attacker
     /// intercepts it.
-    pub fn tap(&mut self, packet: &Packet) -> bool {
+    /*>>try_intercept*/ pub fn tap(&mut self, packet: &Packet) -> bool {
         let ends = [packet.from, packet.to];
         let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
         if self.can(Power::Read, ends) {
@@ -205,7 +205,7 @@ impl Sim<'_> {
 
     /// Returns the sender, receiver and body of the forgery that should replace `packet`, if the
     /// attacker can read it and wants to replace it.
-    fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
+    /*>>replacement_for*/ fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
         let from = packet.from;
         let to = packet.to;
         match self.decrypt(packet).filter(|_| self.can(Power::Read, [from, to]))? {
@@ -336,7 +336,7 @@ impl Sim<'_> {
         self.attacker_state.attack_steps.len() - 1
     }
 
-    fn take_key(&mut self, lane: usize) {
+    /*>>learn_private_key*/ fn take_key(&mut self, lane: usize) {
         let credential = self.credential(lane);
         self.learn(Term::PrivateKey(credential.key()));
         if lane >= self.threat.clients.len() {
@@ -362,7 +362,7 @@ impl Sim<'_> {
         }
     }
 
-    fn can(&self, power: Power, ends: [usize; 2]) -> bool {
+    /*>>has_capability*/ fn can(&self, power: Power, ends: [usize; 2]) -> bool {
         let attacker = &self.threat.attacker;
         let is_neighbour =
             |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);

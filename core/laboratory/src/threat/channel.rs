@@ -27,7 +27,7 @@ pub(super) struct Session {
     pub key: Term,
     /// Whether the peer is known to have the key.
     is_confirmed: bool,
-    received: BTreeSet<u64>,
+    /*>>received_record_numbers*/ received: BTreeSet<u64>,
 }
 
 /// A handshake that waits for its answer.
@@ -68,7 +68,7 @@ impl Sim<'_> {
         self.transmit([from, to], Packet { from, to, term, label, origin });
     }
 
-    fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
+    /*>>queue_until_handshake*/ fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
         let now = self.now;
         let key = Key::Ephemeral(self.events.next_number());
         let handshake = self.endpoints[from]
@@ -90,7 +90,7 @@ impl Sim<'_> {
 
     /// Wraps `content` with the credential and signature that the enabled defences require of its
     /// sender.
-    fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
+    /*>>wrap_in_envelope*/ fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has_defence(defence);
         let (attaches_credential, signs) = match Body::from_content(&content) {
             _ if from >= self.threat.clients.len() => {
@@ -173,7 +173,8 @@ impl Sim<'_> {
             return Err(Refusal::NotEncrypted);
         }
         self.authenticate(packet, &message, body)?;
-        match (body, message.content.items().get(1)) {
+        // The content lists the body first, and then the attached key.
+match (body, message.content.items().get(1)) {
             (Body::Hello, Some(key)) => self.on_hello(packet, key),
             (Body::Welcome, Some(Term::Encrypted(public_key, key))) => {
                 self.on_welcome(packet, public_key, key)
@@ -183,7 +184,7 @@ impl Sim<'_> {
         Ok(())
     }
 
-    fn open(&mut self, packet: &Packet) -> Result<Term, Refusal> {
+    /*>>decrypt_record*/ fn open(&mut self, packet: &Packet) -> Result<Term, Refusal> {
         let Term::Encrypted(key, plaintext) = &packet.term else { return Ok(packet.term.clone()) };
         let mut sessions = self.endpoints[packet.to].sessions.iter_mut();
         let session = sessions.find(|session| session.peer == packet.from && session.key == **key);
@@ -208,11 +209,11 @@ impl Sim<'_> {
         message: &SignedMessage,
         body: &Body,
     ) -> Result<(), Refusal> {
-        let valid = |missing, expired| {
+        let require_credential = |missing, expired| {
             let credential = Credential::from_term(&message.credential, from).ok_or(missing)?;
             if self.now < credential.expiry { Ok(credential) } else { Err(expired) }
         };
-        let signed_by = |key| {
+        let require_signature = |key| {
             if message.signature == SignedMessage::signature(key, to, &message.content) {
                 Ok(())
             } else {
@@ -220,13 +221,13 @@ impl Sim<'_> {
             }
         };
         if from >= self.threat.clients.len() && self.threat.has_defence(Defence::Certificates) {
-            signed_by(valid(Refusal::NoCertificate, Refusal::CertificateExpired)?.key())?;
+            require_signature(require_credential(Refusal::NoCertificate, Refusal::CertificateExpired)?.key())?;
         }
         if matches!(body, Body::Command(_)) && self.threat.has_defence(Defence::Tokens) {
-            valid(Refusal::NoToken, Refusal::TokenExpired)?;
+            require_credential(Refusal::NoToken, Refusal::TokenExpired)?;
         }
         if matches!(body, Body::Command(_)) && self.threat.has_defence(Defence::Signatures) {
-            signed_by(Key::Identity { lane: from, generation: 0 })?;
+            require_signature(Key::Identity { lane: from, generation: 0 })?;
         }
         Ok(())
     }

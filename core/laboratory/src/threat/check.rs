@@ -15,7 +15,7 @@ const NAME_CHARS_MAX: usize = 12;
 const MILLISECOND: Duration = Duration::from_millis(1);
 const DURATION_RANGE: RangeInclusive<Duration> = MILLISECOND..=Duration::from_secs(3600);
 
-type Checked = Result<(), Problem>;
+/*>>CheckResult*/ type Checked = Result<(), Problem>;
 
 impl Threat {
     /// Checks that the fields are consistent and within their bounds.

@@ -33,7 +33,7 @@ pub(super) struct Node {
 impl Sim<'_> {
     /// Starts the replicas. n1 campaigns at once, so that a short run does not begin with an
     /// election timeout.
-    pub fn boot(&mut self) {
+    /*>>start_replicas*/ pub fn boot(&mut self) {
         let lanes = self.threat.control_lanes();
         let params = Params { check_quorum: true, ..Params::paper() };
         let membership = Membership::from_voters(ReplicaSet::first(lanes.len()));
@@ -79,7 +79,7 @@ impl Sim<'_> {
         self.nodes.get_mut(&lane).expect("the lane is a control node's")
     }
 
-    pub fn on_body(
+    /*>>on_authenticated_message*/ pub fn on_body(
         &mut self,
         &Packet { from, to: lane, origin, .. }: &Packet,
         body: &Body,
@@ -162,7 +162,7 @@ impl Sim<'_> {
         });
     }
 
-    fn perform(&mut self, lane: usize, reply_origin: Origin, out: Outbox<Replica>) {
+    /*>>perform_effects*/ fn perform(&mut self, lane: usize, reply_origin: Origin, out: Outbox<Replica>) {
         for effect in out.into_effects() {
             match effect {
                 Effect::Send { to, message } => {
@@ -262,7 +262,7 @@ impl Sim<'_> {
                 self.checker.settled_commands.push(command.clone());
                 self.refuse(lane, attack_step.map_or(Origin::Honest, Origin::AttackStep), refusal);
             }
-            Ok(stopping) => {
+            Ok(worker_to_stop) => {
                 attack_step
                     .into_iter()
                     .for_each(|attack_step| self.on_attack_accepted(attack_step));
@@ -271,7 +271,7 @@ impl Sim<'_> {
                     self.checker
                         .settled_commands
                         .extend(self.nodes[&lane].scheduler.task(task).cloned());
-                    stopping.into_iter().for_each(|worker| {
+                    worker_to_stop.into_iter().for_each(|worker| {
                         self.send(lane, worker, Body::Stop(task), Origin::Honest)
                     });
                 }

@@ -12,7 +12,7 @@ use switchyard_consensus::{Payload, raft};
 use switchyard_diagram::{Text, text};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Body {
+/*>>MessageBody*/ pub(super) enum Body {
     /// Opens a handshake. An ephemeral public key is attached.
     Hello,
     /// Completes a handshake. The session key is attached, encrypted for the ephemeral key.
@@ -60,15 +60,15 @@ pub(super) enum Refusal {
     TokenExpired,
     NoSignature,
     ReplayedSerial,
-    Role,
-    Quota,
+    /*>>InsufficientRole*/ Role,
+    /*>>QuotaExceeded*/ Quota,
     NotLeader,
 }
 
 impl Body {
     /// Converts the body to a content term, attaching the confidential inputs of the tasks that it
     /// mentions.
-    pub fn content(self) -> Term {
+    /*>>into_content*/ pub fn content(self) -> Term {
         let inputs: Vec<_> = match &self {
             Self::Command(command) | Self::Assign(_, command) => {
                 command.input().into_iter().collect()
@@ -87,7 +87,7 @@ impl Body {
         self.content_with(inputs)
     }
 
-    pub fn content_with(
+    /*>>into_content_with*/ pub fn content_with(
         self,
         attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>,
     ) -> Term {
@@ -119,7 +119,7 @@ impl Body {
 }
 
 impl Command {
-    fn input(&self) -> Option<Term> {
+    /*>>secret_input*/ fn input(&self) -> Option<Term> {
         let input = Term::Nonce(Nonce::Input { client: self.client, serial: self.serial });
         matches!(self.action, Action::Submit { secret: true, .. }).then_some(input)
     }
@@ -132,7 +132,7 @@ impl SignedMessage {
         Term::signed(key, Term::pair(Term::Name(to), content.clone()))
     }
 
-    pub fn term(self) -> Term {
+    /*>>into_term*/ pub fn term(self) -> Term {
         Term::list([self.content, self.credential, self.signature])
     }
 
@@ -147,7 +147,7 @@ impl SignedMessage {
 }
 
 impl Credential {
-    pub fn term(self) -> Term {
+    /*>>into_term*/ pub fn term(self) -> Term {
         Term::signed(
             Key::Authority,
             Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]),

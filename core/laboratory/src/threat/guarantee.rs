@@ -15,7 +15,7 @@ pub(super) enum Guarantee {
     ElectionSafety,
     LeaderCompleteness,
     TamperEvidence,
-    Detection,
+    /*>>FailureDetection*/ Detection,
     Availability,
     Authenticity,
     Confidentiality,
@@ -30,7 +30,7 @@ pub(super) struct Checker {
     executed: Vec<Command>,
     /// The commands whose tasks have started, or were cancelled or refused.
     pub settled_commands: Vec<Command>,
-    /// The last entry that any replica has applied.
+    /// The highest log index that any replica has applied.
     pub applied: Index,
     leaders: BTreeMap<Term, usize>,
     /// The control nodes whose logs failed the audit.
@@ -51,7 +51,7 @@ impl Guarantee {
     }
 
     /// Returns the property as a clause for use within a sentence.
-    pub fn claim(self) -> Text {
+    /*>>description*/ pub fn claim(self) -> Text {
         match self {
             Self::ElectionSafety => text!("a term has one leader", "每个任期只有一个领导者"),
             Self::LeaderCompleteness => text!("committed entries stay", "已提交的条目不会丢失"),
@@ -97,8 +97,7 @@ impl Sim<'_> {
         self.end = self.now;
     }
 
-    /// Returns false, and ends the run, if `message` would make the node replace an entry that it
-    /// knows to be committed.
+    /// Returns false, and ends the run, if `message` shows that a leader of the node's term or a later one lacks an entry that the node knows to be committed.
     pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
             message
@@ -158,7 +157,7 @@ impl Sim<'_> {
         self.checker.executed.push(command.clone());
     }
 
-    pub fn on_input_known(&mut self, client: usize) {
+    /*>>on_secret_input_leaked*/ pub fn on_input_known(&mut self, client: usize) {
         let client = self.name(client);
         let sentence = text!(
             "The attacker knows the secret input of a task of {client}.",
@@ -172,12 +171,12 @@ impl Sim<'_> {
         );
     }
 
-    pub fn on_start_due(&mut self, command: &Command) {
+    /*>>on_start_deadline*/ pub fn on_start_due(&mut self, command: &Command) {
         if self.checker.settled_commands.contains(command) {
             return;
         }
         let client = self.name(command.client);
-        let patience = self.threat.patience;
+        let start_timeout = self.threat.patience;
         let leader = self.leader();
         let Text { en, zh } =
             if self.refusals.iter().any(|(_, refusal)| *refusal == Refusal::CertificateExpired) {
@@ -194,8 +193,8 @@ impl Sim<'_> {
                 Text::default()
             };
         let sentence = text!(
-            "A task of {client} does not start within {patience}{en}.",
-            "{client} 的任务在 {patience} 内没有开始{zh}。"
+            "A task of {client} does not start within {start_timeout}{en}.",
+            "{client} 的任务在 {start_timeout} 内没有开始{zh}。"
         );
         self.record_violation(
             Guarantee::Availability,
@@ -226,7 +225,7 @@ impl Sim<'_> {
         }
     }
 
-    pub fn audit(&mut self) {
+    /*>>verify_audit_logs*/ pub fn audit(&mut self) {
         for lane in self.threat.control_lanes() {
             let log = &self.nodes[&lane].audit_log;
             let node = self.name(lane);

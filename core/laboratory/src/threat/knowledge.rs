@@ -34,7 +34,8 @@ impl Knowledge {
                 self.analyse(&term, &mut worklist);
             }
             if let Some(position) = self.locked.iter().position(|(key, _)| self.can_derive(key)) {
-                worklist = self.locked.remove(position).1;
+                let (_, plaintexts) = self.locked.remove(position);
+worklist = plaintexts;
             }
         }
         &self.terms[before..]

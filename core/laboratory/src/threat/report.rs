@@ -15,6 +15,7 @@ pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
     let sim = Sim::run(threat, seed);
     let mut facts = vec![sim.knowledge_text()];
     facts.extend(sim.attack_facts());
+    // The most severe violation is the verdict, so only the others are listed.
     facts.extend(sim.checker.violations.values().skip(1).map(|violation| violation.text.clone()));
     let mut cost = sim.handshake_cost;
     let mut without_effect = Vec::new();
@@ -81,7 +82,7 @@ impl Sim<'_> {
         Some(text!("{en} of {owner}", "{owner} 的{zh}"))
     }
 
-    fn attack_facts(&self) -> Vec<Text> {
+    /*>>attack_summary_lines*/ fn attack_facts(&self) -> Vec<Text> {
         let read = self.attacker_state.read_count;
         let dropped = self.attacker_state.dropped_count;
         let traffic = text!(
@@ -112,7 +113,7 @@ impl Sim<'_> {
 
     /// Describes the properties that hold in only one of the two runs, or returns `None` if the
     /// runs agree.
-    fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
+    /*>>describe_difference*/ fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
         let original_violations = &self.checker.violations;
         let toggled_violations = &other.checker.violations;
         let gained = original_violations
@@ -155,7 +156,7 @@ fn encryption_cost(
     HandshakeCost { handshakes, held_messages, longest_wait }: HandshakeCost,
     threat: &Threat,
 ) -> Text {
-    let wait = longest_wait.div_ceil(1000);
+    let wait_ms = longest_wait.div_ceil(1000);
     let Text { en, zh } = if threat.has_defence(Defence::Encryption) {
         text!("costs", "的代价是")
     } else {
@@ -163,13 +164,13 @@ fn encryption_cost(
     };
     let plural = if handshakes == 1 { "" } else { "s" };
     text!(
-        "Encryption {en} {handshakes} handshake{plural}, delaying {held_messages} of the messages by up to {wait} ms.",
-        "链路加密{zh} {handshakes} 次握手，{held_messages} 条消息因此等待，最长等待 {wait} 毫秒。"
+        "Encryption {en} {handshakes} handshake{plural}, delaying {held_messages} of the messages by up to {wait_ms} ms.",
+        "链路加密{zh} {handshakes} 次握手，{held_messages} 条消息因此等待，最长等待 {wait_ms} 毫秒。"
     )
 }
 
 /// Removes duplicate texts, appending a count to each text that occurs more than once.
-fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
+/*>>collapse_duplicates*/ fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
     let mut counted: Vec<(Text, u32)> = Vec::new();
     for text in texts {
         match counted.iter_mut().find(|(existing, _)| *existing == text) {

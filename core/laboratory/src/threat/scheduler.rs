@@ -125,6 +125,7 @@ impl Scheduler {
     }
 
     pub fn task(&self, number: u32) -> Option<&Command> {
-        Some(&self.tasks.get((number as usize).checked_sub(1)?)?.0)
+        let (command, _) = self.tasks.get((number as usize).checked_sub(1)?)?;
+Some(command)
     }
 }

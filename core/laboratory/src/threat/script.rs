@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_scenario::is_default;
 
 /// The wildcard that matches every client and node at one end of a link.
-pub(super) const ALL: &str = "all";
+/*>>WILDCARD_NAME*/ pub(super) const ALL: &str = "all";
 
 /// A scripted action of a client or a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,7 +95,7 @@ pub struct Link {
 /// A capability of the attacker on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Power {
+/*>>Capability*/ pub enum Power {
     /// See each message.
     Read,
     /// Keep a message from arriving.
@@ -109,7 +109,7 @@ pub enum Power {
 /// A scheduled attack.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Attempt {
+/*>>ScheduledAttack*/ pub struct Attempt {
     /// The time of the first attempt.
     pub at: Duration,
     /// The attack.

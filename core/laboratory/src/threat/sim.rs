@@ -17,7 +17,7 @@ use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, 
 
 /// The interval of the workers' heartbeats and of the failure detector's checks, in microseconds.
 const HEARTBEAT_INTERVAL: u64 = 100_000;
-/// The silence after which a worker is suspected.
+/// The time without a heartbeat after which a worker is suspected, in microseconds.
 pub(super) const SUSPICION_TIMEOUT: u64 = 300_000;
 /// The number of events after which a run is cut short, which its report mentions.
 const EVENTS_MAX: u64 = 10_000;
@@ -40,8 +40,7 @@ pub(super) struct Sim<'a> {
     pub attacker_state: AttackerState,
     pub checker: Checker,
     pub handshake_cost: HandshakeCost,
-    /// The refusal reasons that each receiver has used, so that repeated refusals of honest
-    /// messages are marked only once.
+    /// The pairs of receiver and reason for which an honest message was refused. Repeats are not marked in the diagram, except for refusals by role or quota.
     pub refusals: BTreeSet<(usize, Refusal)>,
     pub recording: Recording,
 }
@@ -54,10 +53,10 @@ pub(super) enum Event {
     Timer(raft::Timer),
     Finish(u32),
     /// A submitted task should have started.
-    StartDue(Command),
+    /*>>StartDeadline*/ StartDue(Command),
 }
 
-/// A symbolic message in flight. Only `from`, `to` and `term` affect what the receiver does.
+/// A symbolic message in flight. Only `from`, `to` and `term` affect whether the receiver accepts it.
 #[derive(Clone)]
 pub(super) struct Packet {
     /// The claimed sender, which may be forged.
@@ -217,7 +216,7 @@ impl<'a> Sim<'a> {
     }
 
     pub fn is_running(&self, worker: usize, task: u32) -> bool {
-        self.running.get(&worker).is_some_and(|running| running.0 == task)
+        self.running.get(&worker).is_some_and(|&(running_task, _)| running_task == task)
     }
 
     pub fn stop_task(&mut self, worker: usize) {
@@ -236,8 +235,7 @@ impl<'a> Sim<'a> {
             let label = packet.label.clone();
             self.recording.messages.push(Message { from, to, sent, arrived: None, label });
         }
-        // Each link has a fixed random delay, so it preserves message order and does not depend on
-        // the enabled defences.
+        // Each link has a fixed random delay of up to a fifth above the minimum, so it preserves message order and does not depend on the enabled defences.
         let min_delay = self.threat.latency.0;
         let delay =
             min_delay + Rng::at(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
@@ -257,7 +255,7 @@ impl<'a> Sim<'a> {
         Rng::at(!self.seed, [lane as u64, self.now])
     }
 
-    pub fn mark(&mut self, lane: usize, severity: Severity, text: Text) {
+    /*>>record_mark*/ pub fn mark(&mut self, lane: usize, severity: Severity, text: Text) {
         self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone: severity });
     }
 
@@ -265,11 +263,11 @@ impl<'a> Sim<'a> {
         self.endpoints.len()
     }
 
-    pub fn name(&self, lane: usize) -> String {
+    /*>>participant_name*/ pub fn name(&self, lane: usize) -> String {
         self.recording.lanes[lane].clone()
     }
 
-    pub fn lane(&self, name: &str) -> usize {
+    /*>>lane_by_name*/ pub fn lane(&self, name: &str) -> usize {
         self.recording
             .lanes
             .iter()

@@ -91,7 +91,7 @@ impl Term {
     }
 
     /// Returns the key that decrypts what this key encrypts.
-    pub fn inverse(&self) -> Self {
+    /*>>decryption_key*/ pub fn inverse(&self) -> Self {
         if let Self::PublicKey(key) = self { Self::PrivateKey(*key) } else { self.clone() }
     }
 }

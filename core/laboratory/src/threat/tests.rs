@@ -15,11 +15,11 @@ struct File {
 }
 
 fn builtin(name: &str) -> Threat {
-    let (_, text, ..) = BUILTINS.iter().find(|builtin| builtin.0 == name).expect("it is built in");
+    let (_, text, ..) = BUILTINS.iter().find(|(candidate, ..)| *candidate == name).expect("it is built in");
     from_text::<File>(text).expect("it is read").threat
 }
 
-fn parsed(text: &str) -> Threat {
+/*>>parse_threat*/ fn parsed(text: &str) -> Threat {
     from_text(text).expect("it is read")
 }
 

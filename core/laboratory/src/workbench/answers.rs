@@ -8,10 +8,10 @@ use switchyard_history::workload::{Failure, Workload};
 /// A field's name, a description of its expected type, and a predicate that checks the type.
 type Field = (&'static str, &'static str, fn(&Value) -> bool);
 
-pub(super) const RESERVED: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+/*>>RESERVED_FIELDS*/ pub(super) const RESERVED: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
 /// Returns the payload field, if any, of the reply to a request of this type.
-fn field(workload: Workload, request: &str) -> Option<Field> {
+/*>>payload_field*/ fn field(workload: Workload, request: &str) -> Option<Field> {
     let any = |name| -> Field { (name, "any value", |_| true) };
     Some(match (request, workload) {
         ("echo", _) => any("echo"),
@@ -35,7 +35,7 @@ fn field(workload: Workload, request: &str) -> Option<Field> {
 }
 
 /// Validates a reply and returns the value of its payload field, or null if it has none.
-pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result<Value, Failure> {
+/*>>parse_reply*/ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result<Value, Failure> {
     let malformed = |reason: String| Err(Failure::Malformed(reason));
     if body["type"] == "error" {
         let Some(code) = body["code"].as_i64() else {
@@ -100,9 +100,9 @@ fn is_log(value: &Value) -> bool {
     value.is_null() || is_list_of(value, 2, |entry| entry[0].is_i64())
 }
 
-fn is_list_of(value: &Value, length: usize, is_valid: fn(&[Value]) -> bool) -> bool {
+/*>>is_list_of_tuples*/ fn is_list_of(value: &Value, tuple_length: usize, is_valid: fn(&[Value]) -> bool) -> bool {
     let is_valid =
-        |item: &Value| item.as_array().is_some_and(|item| item.len() == length && is_valid(item));
+        |item: &Value| item.as_array().is_some_and(|item| item.len() == tuple_length && is_valid(item));
     value.as_array().is_some_and(|items| items.iter().all(is_valid))
 }
 

@@ -58,7 +58,7 @@ impl Challenge {
     ///
     /// # Errors
     /// Returns an error if `name` is unknown, with a list of the valid names.
-    pub fn named(name: &str) -> Result<Self, String> {
+    /*>>from_name*/ pub fn named(name: &str) -> Result<Self, String> {
         let found = CHALLENGES.into_iter().find(|challenge| challenge.name == name);
         found.ok_or_else(|| {
             format!(

@@ -28,9 +28,9 @@ pub(super) struct Worker {
     msg_id: u64,
     process: u64,
     /// The type of the request that is awaiting a reply.
-    awaited: Option<&'static str>,
+    /*>>awaited_request*/ awaited: Option<&'static str>,
     /// The history index of the pending operation's invocation.
-    open: Option<usize>,
+    /*>>pending_invocation*/ open: Option<usize>,
     /// The queued operations. Scripted ones have their scheduled time.
     pub queue: VecDeque<(Option<Time>, Operation)>,
     /// The next offset of each assigned key, in the `kafka` workload.
@@ -39,7 +39,7 @@ pub(super) struct Worker {
     pub uncommitted_poll: Option<Value>,
 }
 
-/// The workers of `lin-kv` that share a key.
+/// The workers of `lin-kv` that share a key: one reader and one writer for each node.
 pub(super) struct KeyGroup {
     key: u64,
     processes: BTreeSet<u64>,
@@ -71,7 +71,7 @@ impl Worker {
         self.awaited.is_none() && self.queue.is_empty()
     }
 
-    pub fn give_up(&mut self) {
+    /*>>abandon_request*/ pub fn give_up(&mut self) {
         self.awaited = None;
     }
 }
@@ -85,7 +85,7 @@ impl KeyGroup {
 
 impl Host<'_> {
     /// Lets a worker do what it has queued, until it has to wait for an answer.
-    pub fn proceed(&mut self, worker: usize) {
+    /*>>run_queued_operations*/ pub fn proceed(&mut self, worker: usize) {
         while self.workers[worker].awaited.is_none() {
             let Some((at, operation)) = self.workers[worker].queue.pop_front() else { return };
             if let Some(at) = at {
@@ -184,7 +184,7 @@ impl Host<'_> {
         (group.key, index % (2 * nodes) < nodes)
     }
 
-    pub fn invoke(&mut self, worker: usize, function: &'static str, value: Value) {
+    /*>>record_invocation*/ pub fn invoke(&mut self, worker: usize, function: &'static str, value: Value) {
         let time = self.nanoseconds();
         let worker = &mut self.workers[worker];
         let mut entry =
@@ -292,7 +292,7 @@ impl Host<'_> {
 
     /// Records the outcome of the worker's pending operation. If `value` is `None`, the
     /// invocation's value is reused.
-    pub fn complete(
+    /*>>record_completion*/ pub fn complete(
         &mut self,
         worker: usize,
         kind: Kind,
@@ -330,14 +330,13 @@ impl Host<'_> {
 
 /// Returns whether Maelstrom's client would leave `failure` unhandled. Its set and counter clients
 /// handle no failures.
-pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
+/*>>is_unhandled_failure*/ pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
     matches!(failure, Failure::Malformed(_))
         || matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter)
 }
 
-/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a
-/// read-only operation is definite.
-fn kind_of(failure: &Failure, workload: Workload, function: &str) -> Kind {
+/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a `read` or an `assign` is definite.
+/*>>classify_failure*/ fn kind_of(failure: &Failure, workload: Workload, function: &str) -> Kind {
     match function {
         _ if is_exception(failure, workload) => Kind::Info,
         "read" | "assign" => Kind::Fail,

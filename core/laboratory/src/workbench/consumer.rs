@@ -21,7 +21,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 pub(super) struct KafkaOffsets(BTreeMap<String, Log>);
 
 #[derive(Default)]
-struct Log {
+/*>>HighestOffsets*/ struct Log {
     /// The highest offset that was acknowledged.
     sent: Option<i64>,
     /// The highest offset that was polled.
@@ -32,22 +32,22 @@ impl KafkaOffsets {
     /// Returns the keys for an `assign` operation: the `drawn` ones and, if `unpolled` is set,
     /// those with entries that nobody has polled.
     pub fn keys_to_assign(&self, drawn: &[u64], unpolled: bool) -> BTreeSet<String> {
-        let behind = self
+        let unpolled_keys = self
             .0
             .iter()
             .filter(|(_, log)| unpolled && log.polled < log.sent)
             .map(|(key, _)| key.clone());
-        drawn.iter().map(u64::to_string).chain(behind).collect()
+        drawn.iter().map(u64::to_string).chain(unpolled_keys).collect()
     }
 }
 
 impl Host<'_> {
-    pub fn assign(&mut self, worker: usize, keys: BTreeSet<String>) {
+    /*>>assign_keys*/ pub fn assign(&mut self, worker: usize, keys: BTreeSet<String>) {
         self.invoke(worker, "assign", json!(keys));
         self.send_request(worker, "list_committed_offsets", json!({"keys": keys}));
     }
 
-    pub fn rewind(&mut self, worker: usize) {
+    /*>>rewind_offsets*/ pub fn rewind(&mut self, worker: usize) {
         self.invoke(worker, "assign", self.kafka_offsets.0.keys().map(String::as_str).collect());
         self.workers[worker].next_offsets =
             self.kafka_offsets.0.keys().map(|key| (key.clone(), 0)).collect();
@@ -65,6 +65,7 @@ impl Host<'_> {
     ) {
         let value = match request {
             "send" => {
+                // The invocation's value is `[["send", key, message]]`.
                 let key = &argument[0][1];
                 let message = &argument[0][2];
                 let log = self
@@ -112,6 +113,7 @@ impl Host<'_> {
             if entries.is_null() {
                 *entries = json!([]);
             }
+            // Each entry is `[offset, message]`.
             let highest = entries
                 .as_array()
                 .into_iter()

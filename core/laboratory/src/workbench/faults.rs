@@ -14,8 +14,8 @@ use switchyard_history::workload::{Entry, Failure, Workload};
 /// The workbench's bookkeeping for one node under test.
 #[derive(Clone, Default)]
 pub(super) struct HostedNode {
-    pub health: Health,
-    /// The events that became due while the node was paused or restarting, in order.
+    /*>>status*/ pub health: Health,
+    /// The events that became due while the node was paused or starting, in order.
     pub deferred: Vec<Event>,
     /// The latest second in which the node sent messages.
     pub last_send_second: u64,
@@ -28,7 +28,7 @@ pub(super) struct HostedNode {
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Health {
+/*>>NodeStatus*/ pub(super) enum Health {
     #[default]
     Down,
     /// The node has not yet answered `init` or `topology`.
@@ -115,7 +115,7 @@ impl Host<'_> {
     /// Returns whether `event` must be deferred for the node at index `lane`. A node's first input
     /// must be `init`. After a restart it gets no requests until it is ready, but does get replies,
     /// which it may need to become ready.
-    pub fn must_wait(&self, lane: usize, event: &Event) -> bool {
+    /*>>must_defer*/ pub fn must_wait(&self, lane: usize, event: &Event) -> bool {
         match (self.hosted_nodes.get(lane).map(|hosted| hosted.health), event) {
             (Some(Health::Paused), _) => true,
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
@@ -163,8 +163,9 @@ impl Host<'_> {
             return Ok(());
         };
         self.active_faults.remove(position);
-        let outage = self.run.outages.iter_mut().rfind(|outage| outage.0 == fault);
-        outage.expect("it was entered when it began").1.end = self.now;
+        let outage = self.run.outages.iter_mut().rfind(|(index, _)| *index == fault);
+        let (_, period) = outage.expect("it was entered when it began");
+period.end = self.now;
         let effect = &self.script.faults[fault].effect;
         let [_, end_name] = effect.names();
         self.record_fault(effect, end_name);
@@ -195,8 +196,8 @@ impl Host<'_> {
                 let unreached = |node| {
                     links
                         .iter()
-                        .filter(move |link| link.0 == node)
-                        .map(|link| names[link.1].as_str())
+                        .filter(move |&&(from, _)| from == node)
+                        .map(|&(_, to)| names[to].as_str())
                 };
                 let cut_off = (0..names.len()).filter(|node| unreached(*node).next().is_some());
                 Value::Object(
@@ -211,7 +212,7 @@ impl Host<'_> {
 }
 
 impl Effect {
-    pub(super) fn noun(&self) -> &'static str {
+    /*>>label*/ pub(super) fn noun(&self) -> &'static str {
         match self {
             Self::Cut(_) => "partition",
             Self::Kill(_) => "kill",
@@ -223,7 +224,7 @@ impl Effect {
 
     /// Returns the function names (Jepsen's `:f`) of the history entries for the fault's start and
     /// end.
-    fn names(&self) -> [&'static str; 2] {
+    /*>>history_function_names*/ fn names(&self) -> [&'static str; 2] {
         match self {
             Self::Cut(_) => ["start-partition", "stop-partition"],
             Self::Kill(_) => ["kill", "start"],

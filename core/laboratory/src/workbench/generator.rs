@@ -83,7 +83,7 @@ impl Operation {
 }
 
 /// Generates the calls of a run, sorted by time.
-pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
+/*>>generate_calls*/ pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
     let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), value_count: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
     let mut calls: Vec<_> = arrival_times(test, test.rate, Rng::stream(seed, "gaps"))
@@ -123,6 +123,7 @@ impl Generator<'_> {
             Workload::Echo => Operation::Echo(self.rng.below(128)),
             Workload::UniqueIds => Operation::Generate,
             Workload::LinKv => {
+                // Two thirds of the updates are compare-and-sets. Values range from 0 to 4.
                 let from = (self.rng.below(3) > 0).then(|| self.rng.below(5));
                 Operation::Register { from, to: self.rng.below(5) }
             }
@@ -151,7 +152,8 @@ impl Generator<'_> {
     }
 
     fn kafka_operation(&mut self) -> Operation {
-        if self.rng.below(64) == 0 {
+        // One operation in 64 is an assignment, and a third of those add the unpolled keys.
+if self.rng.below(64) == 0 {
             let keys = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.slot()).collect();
             return Operation::Assign { keys, unpolled: self.rng.below(3) == 0 };
         }
@@ -161,13 +163,14 @@ impl Generator<'_> {
         }
     }
 
-    fn step(&mut self) -> (u64, Option<u64>) {
+    /// Draws a key slot with a read (`None`) or a write, whose value 0 is a placeholder for `KeySlots::resolve`.
+    /*>>random_access*/ fn step(&mut self) -> (u64, Option<u64>) {
         (self.slot(), (self.rng.below(2) != 0).then_some(0))
     }
 
     /// Draws a key slot, each twice as likely as the one before. This works because each extra
     /// trailing zero bit is half as likely.
-    fn slot(&mut self) -> u64 {
+    /*>>random_slot*/ fn slot(&mut self) -> u64 {
         let mut runs = std::iter::repeat_with(|| u64::from(self.rng.bits().trailing_zeros()));
         runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1))
             .expect("the draws do not end")
@@ -208,7 +211,7 @@ impl KeySlots {
         }
     }
 
-    fn step(&mut self, key: &mut u64, written: Option<&mut u64>) {
+    /*>>resolve_access*/ fn step(&mut self, key: &mut u64, written: Option<&mut u64>) {
         let slot = *key as usize;
         *key = self.slots[slot].key;
         let Some(value) = written else { return };

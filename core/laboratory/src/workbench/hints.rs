@@ -83,19 +83,20 @@ impl Run {
     }
 
     /// Returns the invocation and the outcome of each successful transaction, in invocation order.
-    fn committed(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
+    /*>>committed_transactions*/ fn committed(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
         let pairs = operations(&self.history).into_iter();
         let pairs = pairs
             .filter_map(|(call, outcome)| Some((&self.history[call], &self.history[outcome?])));
         pairs.filter(|(_, outcome)| outcome.kind == Kind::Ok)
     }
 
-    fn lost_append(&self) -> Option<String> {
+    /*>>describe_lost_append*/ fn lost_append(&self) -> Option<String> {
         let mut appended = BTreeMap::<String, Vec<(&Value, &Entry)>>::new();
         for (call, outcome) in
             self.committed().filter(|_| self.test.workload == Workload::TxnListAppend)
         {
             for step in steps(outcome) {
+                // A step is `[function, key, value]`.
                 let key = &step[1];
                 let earlier = appended.entry(step[1].to_string()).or_default();
                 let has = |item| step[2].as_array().is_some_and(|list| list.contains(item));
@@ -116,16 +117,17 @@ impl Run {
     }
 
     /// Returns the first node that never read a value written through another node.
-    pub(super) fn isolated_node(&self) -> Option<&str> {
-        let register = |step: &Value| (step[1].as_u64(), step[2].as_u64());
+    /*>>node_without_remote_reads*/ pub(super) fn isolated_node(&self) -> Option<&str> {
+        // A step is `[function, key, value]`.
+        let key_and_value = |step: &Value| (step[1].as_u64(), step[2].as_u64());
         let invocations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke);
         let writes = invocations.flat_map(|call| {
-            steps(call).filter(|step| step[0] == "w").map(|step| (register(step), &call.node))
+            steps(call).filter(|step| step[0] == "w").map(|step| (key_and_value(step), &call.node))
         });
         let writers: BTreeMap<_, _> = writes.collect();
         let reads_others = |outcome: &&Entry| {
             steps(outcome).any(|step| {
-                writers.get(&register(step)).is_some_and(|writer| **writer != outcome.node)
+                writers.get(&key_and_value(step)).is_some_and(|writer| **writer != outcome.node)
             })
         };
         let connected: BTreeSet<_> = self

@@ -21,10 +21,10 @@ use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
 /// The time between the last operation and the final reads.
-const RECOVERY: Duration = Duration::from_secs(10);
-/// The ranks that order events at the same time: faults precede messages, and replies precede
-/// timeouts.
+/*>>RECOVERY_TIME*/ const RECOVERY: Duration = Duration::from_secs(10);
+/// The rank of faults and of deferred events, which precede other events at the same time.
 pub(super) const FIRST_RANK: u8 = DEFAULT_RANK - 1;
+/// The rank of timeouts and phase changes, which follow other events at the same time.
 pub(super) const LAST_RANK: u8 = DEFAULT_RANK + 1;
 
 #[derive(Clone)]
@@ -142,7 +142,7 @@ impl<'a> Host<'a> {
         }
     }
 
-    fn play(&mut self) -> Result<(), Abort> {
+    /*>>run_event_loop*/ fn play(&mut self) -> Result<(), Abort> {
         (0..self.hosted_nodes.len()).try_for_each(|node| self.start_node(node))?;
         while self.phase != Phase::Over {
             let due = self
@@ -288,7 +288,7 @@ impl<'a> Host<'a> {
     }
 
     /// Returns the current time in nanoseconds, the unit of the history.
-    pub fn nanoseconds(&self) -> u64 {
+    /*>>now_nanos*/ pub fn nanoseconds(&self) -> u64 {
         self.now.0.saturating_mul(1_000)
     }
 }

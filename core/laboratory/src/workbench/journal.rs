@@ -39,13 +39,13 @@ impl Address {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Delivery {
-    /// The message is in flight, or is waiting for a paused node.
+    /// The message is in flight, or is waiting for a node that is paused or starting.
     Pending,
     Arrived(Time),
-    Cut,
+    /*>>LinkCut*/ Cut,
     Lost,
     /// The receiver was down.
-    Dropped,
+    /*>>ReceiverDown*/ Dropped,
 }
 
 impl Delivery {

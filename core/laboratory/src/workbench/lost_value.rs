@@ -1,8 +1,6 @@
 //! Explains why a broadcast value did not reach a node, by tracing the messages that carried it.
 //!
-//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was
-//! sent after the broadcast and the value occurs anywhere in its body, outside the reserved fields.
-//! A counter that happens to equal the value is mistaken for it.
+//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was sent after the broadcast and the value occurs anywhere in its body, outside `msg_id` and `in_reply_to`. A counter that happens to equal the value is mistaken for it.
 
 use super::journal::{Address, Delivery, SentMessage};
 use super::nemesis::Effect;
@@ -16,8 +14,8 @@ use switchyard_history::workload::Missing;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LostValue {
     pub missing: Missing,
-    /// The IDs of the messages between servers that carried the value to a node that lacked it.
-    pub carriers: Vec<usize>,
+    /// The IDs of the messages that were sent with the value to a node that lacked it, whether or not they arrived.
+    /*>>carrier_message_ids*/ pub carriers: Vec<usize>,
     /// The time at which the value was lost.
     pub at: Time,
     pub sentence: String,
@@ -32,6 +30,7 @@ impl Run {
             |name: &str| self.test.nodes.iter().position(|candidate| candidate == name);
         let origin = node_index(&call.node)?;
         let node = node_index(name)?;
+        // The history counts nanoseconds, and `Time` microseconds.
         let since = Time(call.time / 1_000);
         let messages = &self.journal.messages;
         let text = value.to_string();

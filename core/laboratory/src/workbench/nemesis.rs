@@ -37,7 +37,7 @@ pub(super) struct Fault {
 /// The effect of a fault. Nodes are indices into [`Test::nodes`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Effect {
+/*>>FaultEffect*/ pub(super) enum Effect {
     /// The cut links, each as a sender and a receiver.
     Cut(Vec<(usize, usize)>),
     Kill(usize),
@@ -59,7 +59,7 @@ impl Nemesis {
 
     /// Generates this nemesis's faults. The first partition starts immediately, as in Maelstrom.
     /// Other faults start after a delay, so that there is state to lose.
-    fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
+    /*>>generate_faults*/ fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
         let gap = |rng: &mut Rng| {
             Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000))
         };
@@ -75,7 +75,7 @@ impl Nemesis {
         faults
     }
 
-    fn effect(self, count: usize, rng: &mut Rng) -> Effect {
+    /*>>random_effect*/ fn effect(self, count: usize, rng: &mut Rng) -> Effect {
         let mut order: Vec<_> = (0..count).collect();
         (1..count).for_each(|index| order.swap(index, rng.below(index as u64 + 1) as usize));
         let cut = |is_cut: &dyn Fn(usize, usize) -> bool| {
@@ -106,7 +106,7 @@ impl Nemesis {
 }
 
 /// Generates the faults of all enabled nemeses, sorted by start time.
-pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
+/*>>generate_faults*/ pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
     let chosen = Nemesis::ALL.into_iter().filter(|(_, nemesis)| test.nemeses.contains(nemesis));
     let mut faults: Vec<_> =
         chosen.flat_map(|(name, nemesis)| nemesis.faults(test, Rng::stream(seed, name))).collect();
@@ -128,7 +128,7 @@ mod tests {
             };
             assert!(links.iter().all(|&(from, to)| links.contains(&(to, from))));
             let mut reached: Vec<_> =
-                (0..7).map(|node| 7 - links.iter().filter(|link| link.0 == node).count()).collect();
+                (0..7).map(|node| 7 - links.iter().filter(|&&(from, _)| from == node).count()).collect();
             reached.sort_unstable();
             reached
         };

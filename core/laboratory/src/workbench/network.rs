@@ -29,7 +29,7 @@ const MESSAGE_RATE_MAX: u32 = 50_000;
 /// The number of messages from a node, within one second, between checks for a message storm.
 const STORM_SAMPLE: usize = 2_000;
 /// The maximum number of bytes in flight.
-const IN_FLIGHT_MAX: usize = 256_000_000;
+/*>>IN_FLIGHT_BYTES_MAX*/ const IN_FLIGHT_MAX: usize = 256_000_000;
 
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
@@ -63,9 +63,9 @@ impl Host<'_> {
             None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
         };
         self.send(Address::Node(node), ends, line.into());
-        let is_busy =
+        let is_storm_check_due =
             (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
-        if let Some(storm) = (is_busy && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
+        if let Some(storm) = (is_storm_check_due && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
             .then(|| self.detect_message_storm(node))
             .flatten()
         {
@@ -154,7 +154,7 @@ impl Host<'_> {
     }
 
     /// Sends a message of a client or a service.
-    pub fn post(&mut self, from: Address, to: Address, body: &Value) {
+    /*>>send_body*/ pub fn post(&mut self, from: Address, to: Address, body: &Value) {
         let id = self.run.journal.messages.len();
         let src = from.name(self.test);
         let dest = to.name(self.test);
@@ -217,6 +217,7 @@ impl Host<'_> {
     /// earlier messages on that link at that time. The draws therefore do not change when a
     /// shrinker removes other operations.
     fn rng_for(&mut self, src: Address, to: Address) -> Rng {
+        // Each endpoint fits into a byte: nodes count up from 0, services down from 0xff, and all clients share 0x80.
         let number = |address| match address {
             Address::Node(node) => node as u64,
             Address::Service(service) => 0xff - service as u64,

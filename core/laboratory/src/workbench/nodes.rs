@@ -23,7 +23,7 @@ pub trait Nodes {
 /// A notable event during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Notice<'s> {
+/*>>RunNotification*/ pub enum Notice<'s> {
     /// All nodes are initialised, and the operations begin.
     Operating,
     /// The node with this index keeps sending the same message, as the text describes. Only the

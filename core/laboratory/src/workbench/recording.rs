@@ -46,7 +46,7 @@ impl Run {
 
     /// Returns a recording of only a lost value's broadcast, the messages that spread it and the
     /// final reads. If no value was lost, returns the full recording.
-    pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
+    /*>>lost_value_recording*/ pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
         let Some(LostValue { missing, carriers, .. }) =
             reason.and_then(|reason| reason.lost_value.as_ref())
         else {
@@ -64,7 +64,7 @@ impl Run {
         recording
     }
 
-    fn recording_of(
+    /*>>build_recording*/ fn recording_of(
         &self,
         ids: &[usize],
         operations: &[(usize, Option<usize>)],
@@ -95,7 +95,7 @@ impl Run {
         recording
     }
 
-    fn mark(
+    /*>>operation_mark*/ fn mark(
         &self,
         (call, outcome): (usize, Option<usize>),
         reason: Option<&FailureReason>,
@@ -141,13 +141,12 @@ impl Run {
                 // Mark only the nodes with the most cut links: an isolated node, or the smaller
                 // side of a partition.
                 let cut_count =
-                    |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
+                    |node| links.iter().filter(|&&(sender, receiver)| sender == node || receiver == node).count();
                 let max_cut_count = (0..names.len()).map(cut_count).fold(1, usize::max);
                 for node in (0..names.len()).filter(|node| cut_count(*node) == max_cut_count) {
                     let unreached: Vec<_> = links
                         .iter()
-                        .filter(|link| link.0 == node)
-                        .map(|link| names[link.1].clone())
+                        .filter(|&&(sender, _)| sender == node).map(|&(_, receiver)| names[receiver].clone())
                         .collect();
                     let [en, zh] = [Language::En, Language::Zh]
                         .map(|language| cut(&language.list(&unreached), 60));
@@ -162,15 +161,14 @@ impl Run {
     }
 }
 
-/// Returns at most [`EVENTS_MAX`] items, mostly from before the point at which `is_before` turns
-/// false.
+/// Returns at most [`EVENTS_MAX`] consecutive items. Where possible, four fifths of them precede the point at which `is_before` turns false.
 fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
     let end = (items.partition_point(is_before) + EVENTS_MAX / 5).max(EVENTS_MAX).min(items.len());
     &items[end.saturating_sub(EVENTS_MAX)..end]
 }
 
 /// Converts a message for the diagram, adding a lane for a service at its first message.
-fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
+/*>>diagram_message*/ fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
     let [from, to] = [sent.from, sent.to].map(|address| match address {
         Address::Service(service) => {
             lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {

@@ -26,20 +26,20 @@ pub struct Run {
     /// The delays caused by the machine, or `None` in virtual time.
     pub lag: Option<Lag>,
     /// The number of calls in the original script, some of which may have found no free worker.
-    pub(super) planned_count: usize,
+    /*>>planned_call_count*/ pub(super) planned_count: usize,
     /// A description of the first occurrence of each symptom.
     pub(super) symptoms: BTreeMap<Symptom, String>,
     pub(super) journal: Journal,
     /// The history index of the invocation of each call in `script`.
     pub(super) invocations: Vec<usize>,
     /// The faults that took effect, each as its index in the script and its time range.
-    pub(super) outages: Vec<(usize, Range<Time>)>,
+    /*>>fault_periods*/ pub(super) outages: Vec<(usize, Range<Time>)>,
 }
 
 /// Delays in a real-time run that are caused by the machine rather than by the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Lag {
+/*>>MachineLag*/ pub struct Lag {
     /// The longest time by which the host was late for an event.
     pub host_delay_max: Duration,
     /// The mean time that a node waited for a processor whenever it had work.
@@ -59,7 +59,7 @@ pub(super) enum Symptom {
 }
 
 impl Run {
-    pub(super) fn note_symptom(
+    /*>>record_symptom*/ pub(super) fn note_symptom(
         &mut self,
         symptom: Symptom,
         sentence: impl FnOnce(&Self) -> String,
@@ -69,8 +69,7 @@ impl Run {
         }
     }
 
-    /// Describes where this run diverges from another run of the same script, or returns `None` if
-    /// all their messages are equal.
+    /// Describes where this run diverges from another run of the same script, or returns `None` if both sent the same messages at the same times.
     pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| {

@@ -23,12 +23,12 @@ pub struct Script {
     /// Whether the calls' keys are still placeholder slots for `KeySlots` to resolve. A finished
     /// run's script, which is the one that is stored, has real keys.
     #[serde(skip)]
-    pub(super) has_slots: bool,
+    /*>>has_unresolved_keys*/ pub(super) has_slots: bool,
 }
 
 impl Script {
     /// Generates the script for `seed`. The test must have passed [`Test::check`].
-    pub fn draw(test: &Test, seed: u64) -> Self {
+    /*>>generate*/ pub fn draw(test: &Test, seed: u64) -> Self {
         let faults = nemesis::faults(test, seed);
         let calls = generator::draw_calls(test, seed);
         Self { version: VERSION, seed, faults, calls, has_slots: true }

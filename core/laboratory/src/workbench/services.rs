@@ -38,7 +38,7 @@ struct Sequential {
     /// The key and previous value of each recent change, oldest first. Invariant: shorter than
     /// [`STATES_MAX`].
     undo: VecDeque<(String, Option<Value>)>,
-    /// The state that each sender has seen last.
+    /// The number of the state that each sender has seen last.
     positions: BTreeMap<String, usize>,
     /// The key's newest value, if the latest reply was based on a different one.
     missed_value: Option<Value>,
@@ -67,7 +67,7 @@ impl Services {
 
     /// Handles a request and returns the reply's body, without `in_reply_to`. Returns `None` for a
     /// request type that the service does not support.
-    pub fn answer(
+    /*>>handle_request*/ pub fn answer(
         &mut self,
         now: Time,
         service: usize,
@@ -100,7 +100,7 @@ impl Services {
 impl Sequential {
     /// Handles a request. One that changes nothing is answered from a random state that is no older
     /// than the last one its sender saw.
-    fn answer(
+    /*>>handle_request*/ fn answer(
         &mut self,
         rng: &mut Rng,
         sender: &str,
@@ -134,10 +134,10 @@ impl Sequential {
 }
 
 impl Replicated {
-    fn answer(&mut self, now: Time, replica: u64, key: String, request: &Value) -> Option<Value> {
+    /*>>handle_request*/ fn answer(&mut self, now: Time, replica: u64, key: String, request: &Value) -> Option<Value> {
         if now >= self.next_merge {
             let fresh = std::mem::take(&mut self.unmerged).into_iter();
-            self.merged.extend(fresh.filter_map(|(key, mut writes)| Some((key, writes.pop()?.1))));
+            self.merged.extend(fresh.filter_map(|(key, mut writes)| writes.pop().map(|(_, value)| (key, value))));
             self.next_merge = now + MERGE_INTERVAL;
         }
         let local_write = self

@@ -19,7 +19,7 @@ const FAULTS_MAX: u64 = 10_000;
 /// The settings that determine a run, together with the seed and the nodes' program.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Test {
+/*>>TestSettings*/ pub struct Test {
     /// The workload that the clients run.
     pub workload: Workload,
     /// The names of the nodes.
@@ -62,7 +62,7 @@ pub struct Test {
 /// The distribution of latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Latency {
+/*>>LatencyDistribution*/ pub enum Latency {
     /// Always the mean.
     Constant,
     /// A uniform distribution from 0 to just below twice the mean.
@@ -201,7 +201,7 @@ impl Test {
 
 /// Returns whether `name` is a valid node name. It is also used as a file name, and appears
 /// unescaped in messages. Names that begin with `c` are reserved for clients.
-fn is_name(name: &str) -> bool {
+/*>>is_valid_node_name*/ fn is_name(name: &str) -> bool {
     (1..=32).contains(&name.len())
         && name.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_".contains(ch))
         && !name.starts_with('c')

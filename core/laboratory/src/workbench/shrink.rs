@@ -15,7 +15,7 @@ const TRIALS_MAX: usize = 60;
 const MESSAGES_MAX: usize = 500_000;
 
 /// Runs a script on fresh nodes.
-pub type Trial<'t> = &'t mut dyn FnMut(&Script) -> Run;
+/*>>ScriptRunner*/ pub type Trial<'t> = &'t mut dyn FnMut(&Script) -> Run;
 
 /// Returns the smallest run found that is invalid under `rules` for the same kind of reason as
 /// `run`. A valid `run` is returned unchanged.
@@ -83,7 +83,7 @@ impl Shrinker<'_> {
     }
 
     /// Adopts `candidate` if it fails for the same kind of reason. Returns whether it was adopted.
-    fn attempt(&mut self, candidate: &Script) -> bool {
+    /*>>try_candidate*/ fn attempt(&mut self, candidate: &Script) -> bool {
         let run = (self.trial)(candidate);
         self.trials += 1;
         self.messages += run.journal.messages.len();

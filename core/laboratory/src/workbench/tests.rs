@@ -11,7 +11,7 @@ use switchyard_history::Holds;
 use switchyard_history::workload::{Process, Rules};
 
 #[derive(Default)]
-struct Flood {
+/*>>FloodingNodes*/ struct Flood {
     /// Each node's neighbours and the values that it has seen.
     nodes: BTreeMap<usize, (Vec<Value>, BTreeSet<u64>)>,
     outputs: VecDeque<(Time, usize, Output)>,
@@ -75,6 +75,7 @@ fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
         [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)]
     {
         let run = run(&Test { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
+        // Each broadcast has 2 history entries: its invocation and its completion.
         let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
         assert_eq!(run.journal.server_message_count(), values * (2 * links - 24));
         let report =

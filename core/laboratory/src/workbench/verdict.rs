@@ -43,14 +43,14 @@ pub struct FailureReason {
     pub sentence: String,
     /// The indices of the history entries that show the failure.
     pub(super) entries: Vec<usize>,
-    /// The time of the last entry that shows the failure.
+    /// The time of the last entry that shows the failure, or the end of the run if no entry does.
     pub(super) at: Time,
     pub(super) lost_value: Option<LostValue>,
 }
 
 impl Verdict {
     /// Returns the reason that the run is not valid under `rules`, or `None` if it is valid.
-    pub fn reason(&self, rules: Rules) -> Option<&FailureReason> {
+    /*>>failure_reason*/ pub fn reason(&self, rules: Rules) -> Option<&FailureReason> {
         if rules == Rules::Strict {
             self.strict_failure.as_ref()
         } else {
@@ -59,7 +59,7 @@ impl Verdict {
     }
 
     /// Formats the verdict under `rules`, with its reason.
-    pub fn sentence(&self, rules: Rules) -> String {
+    /*>>describe*/ pub fn sentence(&self, rules: Rules) -> String {
         match self.reason(rules) {
             None => format!("Valid: {}.", self.summary),
             Some(FailureReason { holds: Holds::Unknown, sentence, .. }) => {
@@ -135,7 +135,7 @@ impl Run {
         }
     }
 
-    fn unless_host_was_slow(&self, reason: FailureReason) -> FailureReason {
+    /*>>downgrade_if_host_was_slow*/ fn unless_host_was_slow(&self, reason: FailureReason) -> FailureReason {
         let Some(caveat) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else {
             return reason;
         };
@@ -164,18 +164,19 @@ impl Run {
         }
     }
 
-    fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
+    /*>>statistics_lines*/ fn facts(&self, report: &Report, operations: usize, messages_per_operation: f64) -> Vec<String> {
         let [ok, failed, unknown] = [Kind::Ok, Kind::Fail, Kind::Info]
             .map(|kind| self.outcomes().filter(|entry| entry.kind == kind).count());
         let operations = count(operations, "operation");
         let messages = count(self.journal.server_message_count(), "message");
         let mut facts = vec![
             format!("{operations}: {ok} ok, {failed} failed, {unknown} unknown."),
-            format!("{messages} between servers, {ratio:.2} per operation."),
+            format!("{messages} between servers, {messages_per_operation:.2} per operation."),
         ];
         let issued = self.script.calls.len();
         let planned = self.planned_count;
-        facts.extend((10 * issued < 9 * planned).then(|| {
+        // Dropped calls are mentioned if fewer than 90 % were issued.
+facts.extend((10 * issued < 9 * planned).then(|| {
             format!("Only {issued} of {planned} planned operations were made: the others found no free client.")
         }));
         facts.extend(
@@ -198,7 +199,7 @@ impl Run {
         facts
     }
 
-    fn faults(&self) -> String {
+    /*>>faults_text*/ fn faults(&self) -> String {
         let mut counts = BTreeMap::<_, usize>::new();
         self.outages.iter().for_each(|(fault, _)| {
             *counts.entry(self.script.faults[*fault].effect.noun()).or_default() += 1
@@ -210,7 +211,7 @@ impl Run {
         )
     }
 
-    fn latencies(&self) -> Option<String> {
+    /*>>latencies_text*/ fn latencies(&self) -> Option<String> {
         let latency = |(call, outcome): (usize, Option<usize>)| {
             let outcome =
                 Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
@@ -231,7 +232,7 @@ impl Run {
         self.history.iter().filter(|entry| entry.kind != Kind::Invoke && !entry.node.is_empty())
     }
 
-    fn malformed(&self) -> impl Iterator<Item = (&Entry, &str)> {
+    /*>>malformed_replies*/ fn malformed(&self) -> impl Iterator<Item = (&Entry, &str)> {
         self.outcomes().filter_map(|entry| match &entry.error {
             Some(Failure::Malformed(reason)) => Some((entry, reason.as_str())),
             _ => None,
@@ -244,7 +245,8 @@ impl Run {
             if let Some(failure) =
                 entry.error.as_ref().filter(|failure| is_exception(failure, self.test.workload))
             {
-                classes.entry(failure.name()).or_insert((0, entry, failure)).0 += 1;
+                let (occurrences, ..) = classes.entry(failure.name()).or_insert((0, entry, failure));
+*occurrences += 1;
             }
         }
         let classes = classes.into_iter().map(|(class, (count, entry, failure))| {

@@ -23,12 +23,12 @@ fn violated_property(text: &str) -> Option<&'static str> {
     violation.or((holds == Some(false)).then_some("linearizability"))
 }
 
-fn hunt(subject: &LabInput, condition: &str, seeds: u64) -> Option<Counterexample> {
-    subject.hunt(condition, 0..seeds, &mut |_| true).unwrap()
+fn hunt(input: &LabInput, condition: &str, seeds: u64) -> Option<Counterexample> {
+    input.hunt(condition, 0..seeds, &mut |_| true).unwrap()
 }
 
-fn explore(subject: &LabInput) -> Exploration {
-    subject.explore(&Limits::default(), &mut |_| true).unwrap()
+fn explore(input: &LabInput) -> Exploration {
+    input.explore(&Limits::default(), &mut |_| true).unwrap()
 }
 
 /// The built-ins with an injected bug, each with the length of its published schedule, the violated
@@ -80,10 +80,10 @@ fn hunt_finds_and_names_paxos_bugs_from_default_settings() {
     for (protocol, mistake, state) in
         [("paxos", "any_value", ", accepted 1."), ("multi_paxos", "holes_ignored", ", ballot 1.")]
     {
-        let subject = open(&format!(
+        let input = open(&format!(
             "{{version: 1, schedule: {{control: {{{protocol}: {{mistake: {mistake}}}}}}}}}"
         ));
-        let found = hunt(&subject, "", 3_000).unwrap();
+        let found = hunt(&input, "", 3_000).unwrap();
         let verdict = &found.storyboard.last().unwrap().en;
         assert!(verdict.starts_with("Safety violated: "), "{found:?}");
         assert!(verdict.contains(mistake), "{found:?}");
@@ -112,14 +112,15 @@ fn default_condition_accepts_its_earlier_wordings() {
 
 #[test]
 fn correct_protocols_stay_safe_under_random_interleavings() {
+    // The table's first entry is `none`, which is not a protocol.
     let plain = Consensus::TABLE[1..].iter().map(|entry| entry.key).filter(|key| *key != "zab");
     let others =
         ["{zab: {reads: log, snapshot_entries: 2}}", "{raft: {reads: lease, snapshot_entries: 2}}"];
     for control in plain.chain(others) {
-        let subject = open(&format!("{{version: 1, schedule: {{control: {control}}}}}"));
-        assert_eq!(hunt(&subject, "", 500), None, "{control}");
+        let input = open(&format!("{{version: 1, schedule: {{control: {control}}}}}"));
+        assert_eq!(hunt(&input, "", 500), None, "{control}");
         assert!(
-            hunt(&subject, "commit of n2 >= 2", 500).is_some(),
+            hunt(&input, "commit of n2 >= 2", 500).is_some(),
             "{control}: the walks get nowhere"
         );
     }
@@ -161,7 +162,7 @@ fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
         .unwrap()
     };
     let hunt_later_seeds =
-        |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
+        |input: LabInput, end| input.hunt("", 3_000..end, &mut |_| true).unwrap();
     let counterexample = hunt_later_seeds(open_with(&[]), 4_000).unwrap();
     let verdict = &counterexample.storyboard.last().unwrap().en;
     assert!(verdict.contains("vote_counted_twice (What if"), "{counterexample:?}");
@@ -213,7 +214,7 @@ fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
 }
 
 #[test]
-fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_the_remedy() {
+fn hunt_finds_raft_stalls_only_without_the_fix() {
     let remedies = [
         (
             "live-partial-5",
@@ -269,11 +270,11 @@ fn a_cancelled_hunt_ends() {
 #[test]
 fn the_textbooks_models_have_the_states_that_other_checkers_count() {
     for (managers, states) in [("3", 288), ("5", 8_832)] {
-        let subject = LabInput::open_with(
+        let input = LabInput::open_with(
             "two-phase-commit",
             &[("model.two_phase_commit.managers", managers)],
         );
-        assert_eq!(explore(&subject.unwrap()).states, states);
+        assert_eq!(explore(&input.unwrap()).states, states);
     }
     let paxos = explore(&open("paxos-two-clients"));
     assert!(paxos.states == 16_668, "{paxos:?}");
@@ -353,7 +354,7 @@ fn continuations_of_one_state_have_different_outcomes() {
 }
 
 #[test]
-fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
+fn every_builtin_has_both_languages_and_round_trips_through_its_link() {
     for builtin in builtins() {
         let name = builtin.name;
         let about = open(builtin.name).about();

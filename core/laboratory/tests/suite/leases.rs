@@ -29,8 +29,8 @@ fn holds_lease(steps: &str, at_most: &str) -> bool {
     recording.marks.iter().any(|mark| mark.text.en == "answers 0")
 }
 
-fn explore(subject: LabInput) -> Exploration {
-    subject.after_steps().explore(&Limits::default(), &mut |_| true).unwrap()
+fn explore(input: LabInput) -> Exploration {
+    input.after_steps().explore(&Limits::default(), &mut |_| true).unwrap()
 }
 
 fn counterexample(exploration: Exploration) -> Option<String> {

@@ -15,7 +15,7 @@ fn parse(text: &str) -> Scenario {
         .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn run_into(text: &str, sink: &mut impl Sink) -> World {
+/*>>run_with_sink*/ fn run_into(text: &str, sink: &mut impl Sink) -> World {
     let mut world = World::new(&parse(text)).unwrap();
     world.run(Time::NEVER, sink);
     world

@@ -99,12 +99,12 @@ fn a_late_release_frees_the_lock_of_the_next_holder() {
 
 #[test]
 fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
-    let careful = run_builtin("election");
-    let careless = run_builtin("election-two-leaders");
-    assert_eq!(marks(&careful, "lease"), ["A considers its lease lost", "n1 ends the lease of A"]);
-    assert_eq!(marks(&careful, "elected").len(), 3);
-    assert_eq!(&careful.broken, &None);
-    assert_eq!(careless.broken.unwrap().text.en, "A and B lead at the same time.");
+    let with_step_down = run_builtin("election");
+    let without_step_down = run_builtin("election-two-leaders");
+    assert_eq!(marks(&with_step_down, "lease"), ["A considers its lease lost", "n1 ends the lease of A"]);
+    assert_eq!(marks(&with_step_down, "elected").len(), 3);
+    assert_eq!(&with_step_down.broken, &None);
+    assert_eq!(without_step_down.broken.unwrap().text.en, "A and B lead at the same time.");
 }
 
 #[test]
@@ -117,6 +117,7 @@ fn the_permit_of_a_crashed_client_passes_on() {
 
 #[test]
 fn all_arrive_at_a_barrier_before_any_passes() {
+    // Take the initial of "arrives" or "passes", which follows the client's name.
     let initials: String =
         marks(&run_builtin("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
     assert_eq!(initials, "aaapppaaappp");
@@ -138,7 +139,7 @@ fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
         marks(&run, "version")
             .iter()
             .filter(|mark| mark.starts_with(client))
-            .map(|mark| &mark[15..])
+            .map(|mark| &mark["B uses version ".len()..])
             .collect()
     };
     assert_eq!(verdict(&run), Yes);
@@ -162,7 +163,7 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
 
 #[test]
 fn each_builtin_is_drawn_with_the_expected_verdict() {
-    let violating = BUILTINS.iter().map(|builtin| builtin.0).filter(|name| {
+    let violating = BUILTINS.iter().map(|(name, ..)| *name).filter(|name| {
         let judged = Judged::new(run_builtin(name), None).unwrap();
         assert!(
             judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3,

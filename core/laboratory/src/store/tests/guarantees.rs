@@ -99,7 +99,7 @@ fn each_read_can_choose_its_consistency() {
 }
 
 #[test]
-fn read_repair_mends_a_replica_that_missed_a_write() {
+fn read_repair_updates_a_replica_that_missed_a_write() {
     let run = |repairs: bool| {
         let script = "[{at: 0s, crash: n3}, {at: 0s, client: A, write: {x: 1}}, {at: 1s, restart: n3}, \
             {at: 2s, client: B, read: x}]";

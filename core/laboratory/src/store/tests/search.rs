@@ -4,7 +4,7 @@ use super::{Store, builtin, from_text, hunt, store, summary_contains, verdict};
 use switchyard_history::Holds;
 
 #[test]
-fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
+fn hunt_shrinks_dynamo_to_a_write_and_two_reads() {
     let dynamo = builtin("dynamo").store;
     assert!(dynamo.script.is_empty());
     let counterexample = hunt(&dynamo, "not linearizable", 0..500).unwrap();
@@ -25,12 +25,12 @@ fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
 }
 
 #[test]
-fn with_write_back_the_hunter_finds_nothing() {
+fn hunt_finds_no_violation_with_write_back() {
     assert_eq!(hunt(&builtin("dynamo-write-back").store, "", 0..250), None);
 }
 
 #[test]
-fn the_hunter_finds_the_faults_that_break_careless_recipes() {
+fn hunt_finds_short_fault_scripts_for_recipe_conditions() {
     for (recipe, condition) in [
         ("kind: lock, fencing: false", "two clients write"),
         ("kind: lock", "a write was refused"),

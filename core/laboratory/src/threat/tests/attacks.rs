@@ -190,7 +190,7 @@ fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
 }
 
 #[test]
-fn an_outage_by_expiry_fails_on_rotation() {
+fn rotation_prevents_an_outage_from_certificate_expiry() {
     assert_defence_works("expired-certificate", Guarantee::Availability, Defence::Rotation, None);
 }
 
@@ -235,7 +235,7 @@ fn a_captured_worker_gives_away_only_its_own_tasks() {
 }
 
 #[test]
-fn an_attempt_needs_its_power() {
+fn an_attack_fails_without_the_required_capability() {
     for (name, power) in [
         ("replayed-submit", Power::Replay),
         ("eavesdropped-token", Power::Forge),

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the first event that the rules do not allow.
-pub fn first_refused(events: &[Value]) -> Option<&Value> {
+/*>>first_invalid_event*/ pub fn first_refused(events: &[Value]) -> Option<&Value> {
     let voters = events[0]["conf"][0].as_array().unwrap().len();
     let mut servers = BTreeMap::<String, Server>::new();
     let mut network = Vec::new();
@@ -78,7 +78,7 @@ impl Server {
                 self.durable = self.state.clone();
                 network.append(&mut self.pending);
             }
-            // The arrival before this line has already made the change.
+            // The preceding `Receive` event has already changed the role.
             "BecomeFollower" if self.role == Role::Follower => {
                 return require(event["state"]["term"] == self.state.term);
             }

@@ -5,10 +5,10 @@ use switchyard_base::clock::Time;
 use switchyard_laboratory::LabInput;
 use switchyard_world::progress::Cause;
 
-/// 1 task, which arrives at 5 s.
-const TASK: &str =
+/// A scenario with one worker and one task, which arrives at 5 s.
+/*>>ONE_TASK_SCENARIO*/ const TASK: &str =
     "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tasks: [{arrival: 5s, work: 2s}]}]\n";
-const TWO_DOWN: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
+/*>>CRASH_TWO_CONTROL_NODES*/ const TWO_DOWN: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
 
 #[test]
 fn expected_stall_reports_its_cause_and_no_liveness_violation() {

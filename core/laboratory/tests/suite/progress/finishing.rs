@@ -6,9 +6,8 @@ use switchyard_base::policy::Family as _;
 use switchyard_policies::place::Place;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
 
-/// Returns a scenario in which more tasks than a session keeps replies for arrive while 2 of 3
-/// control nodes are down, and more arrive afterwards.
-fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
+/// Returns a scenario in which 2 control nodes are down from 1 s until `outage` seconds, while `tasks` tasks arrive at 5,000 per second from 1.1 s on.
+/*>>backlog_scenario*/ fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
     format!(
         "until: {until}s
 control: {control}
@@ -68,9 +67,8 @@ script: [{at: 1s, crash: follower}, {at: 1s, crash: follower}]")
     assert_eq!(view.control.iter().map(|node| node.replica.last_index.0).max(), Some(2_001));
 }
 
-/// Returns a scenario for a node with 2 CPUs whose second container arrives at 5 s, while the task
-/// `first` runs and `second` waits.
-fn crowded(nodes: &str, queue: &str, extra_yaml: &str) -> String {
+/// Returns a scenario with one container, a task `first` that runs for 10 s, and a task `second` that arrives at 1 s. Callers add a second container through `extra_yaml`.
+/*>>container_and_tasks_scenario*/ fn crowded(nodes: &str, queue: &str, extra_yaml: &str) -> String {
     format!(
         "until: 10m
 nodes: {nodes}
@@ -208,9 +206,9 @@ fn losing_hedged_attempts_are_cancelled_and_not_rejected() {
     assert!(summary.contains("2 arrived, 1 completed, 1 cancelled\n"), "{summary}");
 }
 
-/// Counts the decisions that have ruled a node out.
+/// A sink that counts the task assignments in which a node was ruled out as down.
 #[derive(Default)]
-struct RuledOut(u32);
+/*>>DownNodeCounter*/ struct RuledOut(u32);
 
 impl Sink for RuledOut {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
@@ -227,7 +225,7 @@ impl Sink for RuledOut {
 /// balancers whose state does not depend on the candidate set.
 #[test]
 fn large_cluster_placement_matches_a_full_scan() {
-    let mut sinks = (Fingerprint::default(), RuledOut::default());
+    let mut down_node_counter = RuledOut::default();
     let mut fingerprints = Vec::new();
     for (policies, cpu) in [
         ("balance: least_connections", 1),
@@ -235,7 +233,7 @@ fn large_cluster_placement_matches_a_full_scan() {
         ("queue_limit: 1", 1),
         ("balance: greedy", 2),
     ] {
-        sinks.0 = Fingerprint::default();
+        let mut fingerprint = Fingerprint::default();
         let text = format!(
             "until: 6s
 nodes: [{{count: 60, cpu: 2, weight: 2}}, {{count: 60}}, {{count: 20, cpu: 4, weight: 3}}]
@@ -245,12 +243,12 @@ workload:
   - {{class: wide, cpu: {cpu}, arrivals: {{poisson: {{rate: 3}}}}, service: {{fixed: 1s}}}}
 script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart: w7}}]"
         );
-        run_into(&text, &mut (&mut sinks.0, &mut sinks.1));
-        fingerprints.push(sinks.0.to_string());
+        run_into(&text, &mut (&mut fingerprint, &mut down_node_counter));
+        fingerprints.push(fingerprint.to_string());
     }
     assert_eq!(
         fingerprints,
         ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]
     );
-    assert!(sinks.1.0 > 0);
+    assert!(down_node_counter.0 > 0);
 }
