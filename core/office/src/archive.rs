@@ -7,7 +7,7 @@ use zip::ZipArchive;
 
 const FILES_MAX: usize = 20_000;
 /// The maximum size of an archive in bytes, both packed and unpacked.
-pub const ARCHIVE_MAX: usize = 500_000_000;
+/*>>ARCHIVE_BYTES_MAX*/ pub const ARCHIVE_MAX: usize = 500_000_000;
 /// Names of files and folders that tools generate next to a student's files.
 const IGNORED_NAMES: [&str; 5] =
     ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
@@ -24,7 +24,7 @@ impl UnpackBudget {
     ///
     /// # Errors
     /// Returns an error if a limit would be exceeded. The budget is then unchanged.
-    pub fn take(&mut self, files: usize, bytes: u64) -> Result<()> {
+    /*>>charge*/ pub fn take(&mut self, files: usize, bytes: u64) -> Result<()> {
         let files = self.files + files;
         let bytes = self.bytes.saturating_add(bytes);
         ensure!(files <= FILES_MAX, "it holds more than {FILES_MAX} files");
@@ -44,7 +44,7 @@ impl UnpackBudget {
 
     /// Returns the files inside `file` if it is an archive, and otherwise `file` itself. A rejected
     /// archive is returned as one unreadable file.
-    pub fn expand(&mut self, file: File) -> Vec<File> {
+    /*>>unpack_if_archive*/ pub fn expand(&mut self, file: File) -> Vec<File> {
         let Some(bytes) = file.bytes.as_ref().ok().filter(|bytes| is_archive(bytes)) else {
             return vec![file];
         };
@@ -57,19 +57,20 @@ impl UnpackBudget {
 
 /// Returns whether `bytes` are a zip archive other than an office document.
 pub fn is_archive(bytes: &[u8]) -> bool {
-    (bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06"))
+    // The signatures of a zip file's first entry, and of an empty zip file.
+(bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06"))
         && office_part(bytes).is_none()
 }
 
 /// Returns the name of the zip entry that identifies `bytes` as an office document, if any.
-pub(crate) fn office_part(bytes: &[u8]) -> Option<&'static str> {
+/*>>office_marker_entry*/ pub(crate) fn office_part(bytes: &[u8]) -> Option<&'static str> {
     let is_zip = bytes.starts_with(b"PK") && bytes.len() <= ARCHIVE_MAX;
     let archive = ZipArchive::new(Cursor::new(is_zip.then_some(bytes)?)).ok()?;
     let parts = ["xl/workbook.xml", "[Content_Types].xml", "META-INF/manifest.xml"];
     parts.into_iter().find(|part| archive.index_for_name(part).is_some())
 }
 
-/// Returns the files of the archive at `path`, including those in archives directly inside it.
+/// Returns the files of the archive in `bytes`, including those in archives directly inside it. Their paths are prefixed with `path`.
 ///
 /// # Errors
 /// Returns an error if the archive is damaged, is too large, or has a path that escapes its folder.
@@ -77,7 +78,7 @@ pub fn unpack(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec
     Ok(entries(path, bytes, budget)?.into_iter().flat_map(|file| budget.expand(file)).collect())
 }
 
-pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
+/*>>read_entries*/ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
     ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
     let mut archive = ZipArchive::new(Cursor::new(bytes)).context("the archive is damaged")?;
     let mut listed = Vec::new();

@@ -45,7 +45,7 @@ impl<'a> StudentFiles<'a> {
 
     /// Returns whether the submission is a standalone file whose name follows neither Moodle's nor
     /// Canvas's pattern.
-    pub fn is_loose(&self) -> bool {
+    /*>>is_standalone_file*/ pub fn is_loose(&self) -> bool {
         self.author.id.is_empty()
             && self.author.moodle_participant.is_empty()
             && self.files.iter().all(|file| file.path == self.path)
@@ -53,7 +53,7 @@ impl<'a> StudentFiles<'a> {
 }
 
 /// Groups `files` by student, sorted by the [`Author`] parsed from their paths.
-pub fn by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
+/*>>group_by_student*/ pub fn by_student<'a>(files: &[&'a File]) -> Vec<StudentFiles<'a>> {
     let paths: Vec<Vec<_>> = files.iter().map(|file| file.path.split('/').collect()).collect();
     let is_shared = |depth: &usize| {
         paths.iter().all(|path| path.len() > depth + 1 && path[*depth] == paths[0][*depth])

@@ -47,13 +47,13 @@ impl File {
     }
 }
 
-/// Decodes a file in any encoding that Windows saves in. A workbook or an archive of submissions
+/// Decodes a file in UTF-8, UTF-16, Windows-1252 or GB18030. A workbook or an archive of submissions
 /// becomes CSV.
 ///
 /// # Errors
 /// Returns an error if the bytes cannot be converted to text. The message describes what they
 /// appear to be.
-pub fn class_text(bytes: &[u8]) -> Result<String> {
+/*>>decode_file_or_archive*/ pub fn class_text(bytes: &[u8]) -> Result<String> {
     if is_archive(bytes) {
         submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?)
     } else {
@@ -61,7 +61,7 @@ pub fn class_text(bytes: &[u8]) -> Result<String> {
     }
 }
 
-fn text(bytes: &[u8]) -> Result<String> {
+/*>>decode_file*/ fn text(bytes: &[u8]) -> Result<String> {
     ensure!(bytes.len() <= TEXT_MAX, "the file has more than {} MB", TEXT_MAX / 1_000_000);
     match archive::office_part(bytes) {
         Some("xl/workbook.xml") => return workbook::to_csv(bytes),

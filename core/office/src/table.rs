@@ -79,7 +79,7 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
 
 /// Returns signs that a sheet holds `content`, the strongest first. Rows are not validated, so that
 /// a mistake in a cell is reported instead of leading to another sheet.
-fn likeness(sheet: &workbook::Sheet, content: TableContent) -> [bool; 3] {
+/*>>match_signals*/ fn likeness(sheet: &workbook::Sheet, content: TableContent) -> [bool; 3] {
     let csv = sheet.csv.trim_start();
     let has_numbers = first_rows(csv).any(|row| row.iter().any(|cell| cell.parse::<f64>().is_ok()));
     match content {
