@@ -48,7 +48,7 @@ const ENTRIES_MAX: usize = 10_000;
 
 /// The verified completion codes of a class of students.
 #[derive(Clone, Debug)]
-pub struct Class {
+/*>>GradedClass*/ pub struct Class {
     lang: Lang,
     entries: Vec<ClassEntry>,
     /// The index of the first student who may be the same person, for each student.
@@ -171,7 +171,7 @@ impl Class {
                 .find(|custom| custom.is_custom() && custom.name() == exercise);
             let title =
                 custom.map_or("", |custom| custom.file().title.translate(lang.code())).to_owned();
-            let given_to = exercise::student_in(&code).unwrap_or_default();
+            let issued_to = exercise::student_in(&code).unwrap_or_default();
             let identity = &roster.students()[student];
             let name = match identity.label() {
                 "" => lang.pick(format!("line {line}"), format!("第 {line} 行")),
@@ -179,7 +179,7 @@ impl Class {
             };
             let mut replay =
                 || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, custom));
-            let verdict = match roster.ownership(student, &given_to) {
+            let verdict = match roster.ownership(student, &issued_to) {
                 _ if is_unreadable => CodeVerdict::NotRead,
                 Ownership::Classmate => CodeVerdict::OtherStudent,
                 Ownership::Unclear if replay().is_solved() => {
@@ -199,7 +199,7 @@ impl Class {
                 id: identity.id.clone(),
                 mail: identity.mail.clone(),
                 moodle_participant: identity.moodle_participant.clone(),
-                given_to,
+                given_to: issued_to,
                 student,
             });
         }
@@ -280,7 +280,7 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
     (found, roster)
 }
 
-fn verdict(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
+/*>>verify_code*/ fn verdict(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
     if code.is_empty() {
         return CodeVerdict::NoCode;
     }

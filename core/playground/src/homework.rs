@@ -1,7 +1,7 @@
 //! Homework: from one table of jobs, a sheet with other numbers of the same difficulty for each
 //! student, and its answers.
 //!
-//! `difficulty.rs` defines "the same difficulty", `walk.rs` searches for such numbers, and
+//! `difficulty.rs` defines "the same difficulty", `variant_search.rs` searches for such numbers, and
 //! `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
 //! same table, policies, rules and seed give the same sheets in every version, and more students
 //! only add sheets, because a teacher may print the answers weeks after the sheets.
@@ -32,7 +32,7 @@ use switchyard_scenario::IoBurst;
 use variant_search::VariantSearch;
 
 /// The style sheet of the pages.
-pub const STYLE: &str = include_str!("homework/paper.css");
+/*>>STYLE_SHEET*/ pub const STYLE: &str = include_str!("homework/paper.css");
 
 /// The maximum number of jobs, so that a sheet can be solved by hand.
 const JOBS_MAX: usize = 12;
@@ -41,7 +41,7 @@ const SHEETS_MAX: usize = 500;
 /// The maximum number of bars in one Gantt chart, so that it can be drawn by hand.
 const BARS_MAX: usize = 60;
 /// The maximum size of the job table, in bytes.
-const TABLE_MAX: usize = 20_000;
+/*>>TABLE_BYTES_MAX*/ const TABLE_MAX: usize = 20_000;
 /// The maximum length of a printed title or name, in characters.
 const NAME_MAX: usize = 80;
 
@@ -124,7 +124,7 @@ struct Sheet {
     number: usize,
     /// The student's name, or empty if students fill it in themselves.
     student: String,
-    set: JobSet,
+    /*>>job_set*/ set: JobSet,
     /// One solution per scheduling method.
     solutions: Vec<Solution>,
 }

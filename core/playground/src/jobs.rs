@@ -74,7 +74,7 @@ pub enum Discipline {
 
 /// The scheduling parameters and conventions that differ between textbooks and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Rules {
+/*>>SchedulingRules*/ pub struct Rules {
     /// The time slice of round robin.
     pub quantum: Duration,
     /// Whether, in round robin, a job that arrives just as a quantum ends queues before the
@@ -86,7 +86,7 @@ pub struct Rules {
 
 /// A set of jobs with the discipline and rules that schedule them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Plan {
+/*>>SchedulingProblem*/ pub struct Plan {
     /// The jobs, in table order. Ties are broken by arrival time, and then by table order.
     pub jobs: Vec<Job>,
     /// The scheduling discipline.
@@ -95,9 +95,9 @@ pub struct Plan {
     pub rules: Rules,
 }
 
-/// A bar of a Gantt chart: an interval in which one job runs.
+/// A bar of a Gantt chart: an interval in which one job runs. `Solution::io` also uses bars for intervals of I/O.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bar {
+/*>>GanttBar*/ pub struct Bar {
     /// The index of the job.
     pub job: usize,
     /// The start of the interval.
@@ -108,7 +108,7 @@ pub struct Bar {
 
 /// The timing results of one job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Times {
+/*>>JobTimes*/ pub struct Times {
     /// The completion time.
     pub end: Time,
     /// The waiting time: turnaround − burst − time in I/O.
@@ -161,7 +161,7 @@ impl Discipline {
 
     /// Returns whether the discipline applies to `jobs`. Some need at least one priority or
     /// deadline.
-    pub fn suits(self, jobs: &[Job]) -> bool {
+    /*>>applies_to*/ pub fn suits(self, jobs: &[Job]) -> bool {
         match self {
             Self::Priority | Self::PreemptivePriority => {
                 jobs.iter().any(|job| job.priority.is_some())

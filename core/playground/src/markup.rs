@@ -34,7 +34,7 @@ pub(crate) fn element(selector: &'static str, children: Vec<Markup>) -> Markup {
 }
 
 /// Creates an element that contains only `text`.
-pub(crate) fn text(selector: &'static str, text: &str) -> Markup {
+/*>>text_element*/ pub(crate) fn text(selector: &'static str, text: &str) -> Markup {
     element(selector, vec![Markup::Text(text.to_owned())])
 }
 
@@ -45,7 +45,7 @@ pub(crate) fn table(selector: &'static str, head: &[&str], rows: Vec<Markup>) ->
 }
 
 /// Creates a table row whose first cell is a row header.
-pub(crate) fn row(selector: &'static str, cells: &[String]) -> Markup {
+/*>>table_row*/ pub(crate) fn row(selector: &'static str, cells: &[String]) -> Markup {
     let cell = |(index, cell): (usize, &String)| text(if index == 0 { "th" } else { "td" }, cell);
     element(selector, cells.iter().enumerate().map(cell).collect())
 }

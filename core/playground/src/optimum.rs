@@ -22,7 +22,7 @@ pub struct Job {
 
 /// A partial schedule: one order of a subset of the jobs.
 #[derive(Clone, Copy, Default)]
-struct Partial {
+/*>>PartialSchedule*/ struct Partial {
     end: Time,
     waited: Duration,
     /// The job indices, packed into 4 bits each, with the last job in the lowest bits.
@@ -31,7 +31,7 @@ struct Partial {
 
 /// Returns each job's start time in a schedule that minimises the total wait, or `None` for more
 /// than [`JOBS_MAX`] jobs.
-pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
+/*>>min_wait_start_times*/ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     if jobs.len() > JOBS_MAX {
         return None;
     }

@@ -114,7 +114,7 @@ fn kind_from_replication(scenario: &Scenario) -> PictureKind {
     }
 }
 
-/// Returns whether snapshots are taken more often than by default.
+/// Returns whether snapshots are enabled and taken after fewer than 1,000 log entries.
 fn compacts_early(control: &ControlPolicy) -> bool {
     let index = control.entry().params.iter().position(|param| param.key == "snapshot_entries");
     index.is_some_and(|index| (1..1_000).contains(&control.values().integer(index)))
@@ -134,7 +134,7 @@ fn kind_from_policies(scenario: &Scenario) -> PictureKind {
         sources.iter().any(|source| source.cpu.is_some()) || tasks().any(|task| task.cpu.is_some());
     let is_bag_of_tasks =
         sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
-    let is_crashed = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
+    let has_crash = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
     if scenario.services.iter().any(|service| service.fails.is_some()) {
         PictureKind::Autoscale
@@ -160,7 +160,7 @@ fn kind_from_policies(scenario: &Scenario) -> PictureKind {
         PictureKind::Queue
     } else if has_late_binding && is_bag_of_tasks {
         PictureKind::Job
-    } else if is_crashed && policies.detect.is_some() && !has_regions {
+    } else if has_crash && policies.detect.is_some() && !has_regions {
         PictureKind::Cluster
     } else {
         PictureKind::Balance

@@ -15,7 +15,7 @@ use switchyard_import::table::records;
 type Record = (usize, Vec<String>);
 
 /// A predicate for whether a cell holds an answer to the exercise.
-pub type IsAnswer<'a> = &'a dyn Fn(&str) -> bool;
+/*>>AnswerPredicate*/ pub type IsAnswer<'a> = &'a dyn Fn(&str) -> bool;
 
 /// The number of columns of a list of students that are searched for a heading.
 const LIST_COLUMNS_MAX: usize = 100;
@@ -50,7 +50,7 @@ impl Attempt {
 /// The cells of a table, without the titles above it.
 pub struct Table {
     /// The header, which is empty if the table has none.
-    head: Vec<String>,
+    /*>>header*/ head: Vec<String>,
     rows: Vec<Record>,
 }
 
@@ -60,7 +60,8 @@ impl Table {
         // Prefer the separator that yields the most known headings, and then the most columns.
         let rank = |rows: &[Record]| match header(rows) {
             Some(index) => {
-                1_000 * known_heading_count(&rows[index].1) + rows[index].1.len().min(999)
+                let (_, headings) = &rows[index];
+1_000 * known_heading_count(headings) + headings.len().min(999)
             }
             None => usize::from(needs_cells(rows, is_answer)),
         };
@@ -71,7 +72,7 @@ impl Table {
 
     /// Reads a sheet without a header under this table's header, if both have their answers in the
     /// same column.
-    pub fn continue_with(&self, text: &str, is_answer: IsAnswer) -> Option<Self> {
+    /*>>parse_continuation*/ pub fn continue_with(&self, text: &str, is_answer: IsAnswer) -> Option<Self> {
         let column =
             first_answer_column(&self.rows, is_answer).filter(|_| !self.head.is_empty())?;
         let rows = records(text, |rows| rows.iter().map(|(_, cells)| cells.len()).sum())?;
@@ -81,9 +82,10 @@ impl Table {
     }
 
     /// Returns whether the table has a column for a name, an ID or an email address.
-    pub fn names_students(&self) -> bool {
+    /*>>has_student_column*/ pub fn names_students(&self) -> bool {
         self.head.iter().any(|heading| {
-            !matches!(field(heading).0, Field::Answer | Field::Skipped | Field::ReadFailure)
+            let (kind, _) = field(heading);
+!matches!(kind, Field::Answer | Field::Skipped | Field::ReadFailure)
         })
     }
 
@@ -151,7 +153,8 @@ fn has_code(cells: &[String]) -> bool {
     cells.iter().any(|cell| pasted::has_code(cell))
 }
 
-fn header(rows: &[Record]) -> Option<usize> {
+/// Returns the index of the header row. A candidate is rejected if more than half of the rows below it are wider.
+/*>>find_header_row*/ fn header(rows: &[Record]) -> Option<usize> {
     let above = rows.iter().take_while(|(_, cells)| !has_code(cells)).enumerate();
     let (index, (_, head)) =
         above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
@@ -195,7 +198,7 @@ fn column_fields(head: &[String], rows: &[Record]) -> Vec<(Field, usize)> {
     fields
 }
 
-fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
+/*>>attempts_from_rows*/ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
     let fields = column_fields(head, rows);
     let cell = |cells: &[String], column: usize| {
         let text = pasted::clean_name(&pasted::without_codes(
@@ -251,6 +254,7 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
             {
                 first(&names)
             }
+            // A Chinese name has the family name first, without a space.
             (given_name, family_name)
                 if family_name.starts_with(|ch| ('\u{3400}'..='\u{9fff}').contains(&ch)) =>
             {

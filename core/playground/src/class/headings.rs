@@ -2,7 +2,7 @@
 
 /// The kind of data in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Field {
+/*>>ColumnKind*/ pub enum Field {
     Id,
     /// An id or a mail address.
     Account,
@@ -53,7 +53,8 @@ fn normalise(heading: &str) -> String {
 }
 
 /// Returns the field of a heading listed in `HEADINGS`, and its rank among that field's headings.
-pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
+/*>>look_up_heading*/ pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
+    // A cell of 200 bytes or more is too long for a heading.
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
     HEADINGS.iter().find_map(|(field, headings)| {
         Some((*field, headings.split('|').position(|candidate| candidate == heading)?))
@@ -62,7 +63,7 @@ pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
 
 /// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a
 /// question such as "What is your student ID?".
-pub fn field(heading: &str) -> (Field, usize) {
+/*>>classify_heading*/ pub fn field(heading: &str) -> (Field, usize) {
     let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|token| token == word);
     // Moodle repeats each question and its model answer in every row.

@@ -22,7 +22,7 @@ const EXCEL_PRECISIONS: [Precision; 2] =
     [Precision { min_length: 12, kept_digits: 6 }, Precision { min_length: 16, kept_digits: 15 }];
 
 /// The meaning of a cell that should hold an id.
-pub enum Id {
+/*>>ParsedId*/ pub enum Id {
     /// The cell is empty or holds a placeholder.
     Missing,
     /// The id has lost its last digits. The text is one of the [`roundings`] of the original id.
@@ -90,7 +90,7 @@ pub fn comparison_key(text: &str) -> String {
 }
 
 /// Returns the text of every [`Id::Rounded`] that rounding or truncation can make of `id`.
-pub fn roundings(id: &str) -> Vec<String> {
+/*>>rounded_forms*/ pub fn roundings(id: &str) -> Vec<String> {
     let Ok(mut leading) = id.parse::<u128>() else { return Vec::new() };
     let mut keys = Vec::new();
     let mut lost_digits = 0;
@@ -163,7 +163,7 @@ fn whole_number(text: &str) -> Option<String> {
     })
 }
 
-fn ungroup(text: &str) -> Option<String> {
+/*>>strip_digit_separators*/ fn ungroup(text: &str) -> Option<String> {
     let separator = text.chars().find(|c| GROUP_SEPARATORS.contains(c)).unwrap_or(',');
     let groups: Vec<_> = text.split(separator).collect();
     // India writes 20,27,001.

@@ -137,7 +137,7 @@ fn has_conflict(identities: &[Identity], group: &[usize]) -> bool {
 }
 
 /// Disjoint sets of indices (union-find).
-struct Partition {
+/*>>DisjointSets*/ struct Partition {
     /// Invariant: `parents[index] <= index`, so the root of a set is its first index.
     parents: Vec<usize>,
 }

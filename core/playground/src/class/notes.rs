@@ -11,7 +11,7 @@ const SUBJECT_LENGTH_MAX: usize = 120;
 /// A kind of guess.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
-pub enum Note {
+/*>>NoteKind*/ pub enum Note {
     ReadSheet,
     SkippedSheet,
     SummaryRow,

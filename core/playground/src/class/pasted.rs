@@ -19,7 +19,7 @@ const CODE_MAX: usize = 4_100;
 /// Invisible characters that email clients and word processors insert into long words.
 pub const INVISIBLE_CHARS: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 /// The names of the sender header, which marks the start of an email.
-const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
+/*>>SENDER_HEADERS*/ const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
 /// Words that identify a header row.
 const HEADINGS: [&str; 6] = ["name", "code", "codes", "姓名", "学号", "完成码"];
 
@@ -31,7 +31,7 @@ pub struct PastedCode {
 }
 
 /// Returns all codes and students in `text`, in order.
-pub fn read(text: &str) -> Vec<PastedCode> {
+/*>>parse_pasted_codes*/ pub fn read(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
     let lines: Vec<_> =
         text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
@@ -103,7 +103,7 @@ pub fn extract_codes(text: &str) -> Vec<String> {
         .filter(|word| !word.is_empty())
         .collect();
     let codes_in_word = |(index, word): (usize, &&str)| {
-        let mut codes = split(word).0;
+        let (mut codes, _) = split(word);
         if let Some(last) = codes.last_mut() {
             join_wrapped(last, &words[index + 1..]);
         }
@@ -135,7 +135,8 @@ pub fn codes_in_answer(answer: &str) -> Vec<String> {
 
 /// Returns the text of a cell before its codes, or else after them.
 pub fn without_codes(text: &str) -> String {
-    split(text).1
+    let (_, other_text) = split(text);
+other_text
 }
 
 /// Returns whether a sender header precedes the first code.
@@ -144,16 +145,16 @@ pub fn is_mail(text: &str) -> bool {
 }
 
 /// Returns the codes in `line`, and the text before the first one or else after the last.
-fn split(line: &str) -> (Vec<String>, String) {
+/*>>split_off_codes*/ fn split(line: &str) -> (Vec<String>, String) {
     let mut codes = Vec::new();
     let mut before = None;
     let mut rest = line;
     while let Some(start) = rest.find(CODE_PREFIX) {
         before.get_or_insert(&rest[..start]);
-        let exercise =
+        let exercise_end =
             start + CODE_PREFIX.len() + base64_prefix(&rest[start + CODE_PREFIX.len()..]).len();
-        let end = exercise
-            + rest[exercise..]
+        let end = exercise_end
+            + rest[exercise_end..]
                 .strip_prefix('.')
                 .map_or(0, |content| 1 + base64_prefix(content).len());
         codes.push(rest[start..end.min(start + CODE_MAX)].to_owned());

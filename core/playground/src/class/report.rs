@@ -144,7 +144,7 @@ impl Class {
     }
 
     /// Lists the students in each group of identical codes.
-    fn identical(&self) -> Option<Markup> {
+    /*>>identical_groups_markup*/ fn identical(&self) -> Option<Markup> {
         let mut groups: BTreeMap<usize, Vec<&ClassEntry>> = BTreeMap::new();
         for (group, entry) in
             self.entries.iter().filter_map(|entry| Some((entry.identical?, entry)))
@@ -225,7 +225,7 @@ impl Class {
 }
 
 impl ClassEntry {
-    fn is_unreadable(&self) -> bool {
+    /*>>is_unchecked*/ fn is_unreadable(&self) -> bool {
         matches!(
             self.verdict,
             CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise

@@ -75,8 +75,7 @@ impl Roster {
         self.student_of_row[row]
     }
 
-    /// Returns for each student the number of the first student who may be the same person. That is
-    /// usually the student's number.
+    /// Returns for each student the number of the first student who may be the same person. That is usually the student's own number.
     pub fn duplicate_groups(&self) -> &[usize] {
         &self.duplicate_groups
     }

@@ -22,7 +22,7 @@ pub struct Student {
 
 /// The source of a student's description, which decides what an equal name means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Origin {
+/*>>IdentitySource*/ pub enum Origin {
     /// A table with ids or mail addresses. A name alone does not identify a student in it.
     TableWithIds,
     /// A table or list that has only names. Equal names are one student.
@@ -49,7 +49,7 @@ pub struct RosterRow {
 }
 
 impl Student {
-    /// Returns the name, or else the first other part that is present.
+    /// Returns the first non-empty value among the name, mail address, id and Moodle participant number.
     pub fn label(&self) -> &str {
         [&self.name, &self.mail, &self.id]
             .into_iter()
@@ -58,7 +58,7 @@ impl Student {
     }
 
     /// Returns everything that the student may have entered in an exercise as an id.
-    pub(super) fn keys(&self) -> Vec<String> {
+    /*>>possible_id_keys*/ pub(super) fn keys(&self) -> Vec<String> {
         let name_parts = self.name_parts();
         let parts =
             [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).chain(&name_parts);
@@ -98,7 +98,7 @@ impl Student {
 impl RosterRow {
     /// Replaces the written id by `id`, and empties the parts that identify nobody. Returns the
     /// text of the row's [`Id::Rounded`], if it has one.
-    pub(super) fn clean(&mut self, id: Id, notes: &mut Notes) -> Option<String> {
+    /*>>normalise_identity*/ pub(super) fn clean(&mut self, id: Id, notes: &mut Notes) -> Option<String> {
         let is_typed = matches!(self.origin, Origin::TableWithIds | Origin::NameList);
         let mut discard = |part: &mut String| {
             if !part.is_empty() {

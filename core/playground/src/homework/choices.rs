@@ -8,7 +8,7 @@ use crate::jobs::{Discipline, Job, Method, Rules, Schedule};
 use switchyard_base::clock::Time;
 
 /// A scheduling decision: a time at which several jobs are ready, and the job that was chosen.
-pub struct Choice {
+/*>>SchedulingDecision*/ pub struct Choice {
     pub at: Time,
     pub chosen: usize,
     /// The indices of the ready jobs, including the chosen one, each with the value that the method
@@ -24,9 +24,8 @@ pub struct Fraction {
 }
 
 impl Method {
-    /// Returns the decisions in time order: one whenever a job starts, and one at each arrival that
-    /// could preempt.
-    pub(super) fn choices(self, jobs: &[Job], schedule: &Schedule) -> Vec<Choice> {
+    /// Returns the decisions in time order: one whenever a job starts, and one at each arrival that could preempt. Times at which only one job is ready are left out.
+    /*>>decisions*/ pub(super) fn choices(self, jobs: &[Job], schedule: &Schedule) -> Vec<Choice> {
         let mut choices = Vec::new();
         for bar in &schedule.bars {
             let mut next_time = Some(bar.start);
@@ -50,7 +49,7 @@ impl Method {
 
     /// Returns the value by which the method compares `job` at time `at`, after it has run for
     /// `run` microseconds. Priorities are only tested for equality.
-    fn rank(self, job: &Job, at: Time, run: u64) -> Fraction {
+    /*>>comparison_value*/ fn rank(self, job: &Job, at: Time, run: u64) -> Fraction {
         let integer = |numerator| Fraction { numerator, denominator: 1 };
         match self {
             Self::Hrrn => Fraction {
@@ -68,8 +67,7 @@ impl Method {
         }
     }
 
-    /// Returns the number of decisions that need a tie-breaking rule. In round robin, a tie is an
-    /// arrival just as a quantum ends.
+    /// Returns the number of decisions that need a tie-breaking rule. In round robin, a tie is an arrival just as a quantum ends. Ties in a feedback queue are not counted.
     pub(super) fn tie_count(self, jobs: &[Job], rules: Rules, schedule: &Schedule) -> usize {
         if self == Self::Feedback {
             return 0;

@@ -8,7 +8,7 @@
 //! - it needs no more tie-breaks;
 //! - and policies that run the table's jobs in different orders also do so in the variant.
 //!
-//! The allowed ranges of the numbers are defined in `walk.rs`.
+//! The allowed ranges of the numbers are defined in `variant_search.rs`.
 
 use super::BARS_MAX;
 use crate::jobs::{Bar, Discipline, JobSet, Method, Solution};
@@ -32,12 +32,11 @@ struct Shape {
     bars: usize,
     gaps: usize,
     overtakes: bool,
-    late: usize,
+    /*>>missed_deadlines*/ late: usize,
 }
 
 impl Difficulty {
-    /// Measures the difficulty of `set`. Returns `None` if a Gantt chart is too long to draw by
-    /// hand.
+    /// Measures the difficulty of `set`. Returns `None` if the jobs cannot be simulated, or if a Gantt chart is too long to draw by hand.
     pub fn new(set: &JobSet, methods: &[Method]) -> Option<Self> {
         let parts = methods
             .iter()
@@ -52,7 +51,7 @@ impl Difficulty {
     }
 
     /// Returns the solutions of `set`, if it is as difficult as the original table.
-    pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Solution>> {
+    /*>>solve_if_equally_difficult*/ pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Solution>> {
         let mut solutions: Vec<Solution> = Vec::new();
         for original in &self.parts {
             let part = PolicyDifficulty::new(original.method, set)?;

@@ -10,12 +10,12 @@ use switchyard_base::clock::{Duration, Time};
 
 /// The selectors of Gantt chart bars, by width. Widths are CSS classes because the page's content
 /// security policy forbids `style` attributes, and each bar must fit its name.
-const BARS: [&str; 8] = ["li.w1", "li.w2", "li.w3", "li.w4", "li.w5", "li.w6", "li.w7", "li.w8"];
+/*>>BAR_SELECTORS*/ const BARS: [&str; 8] = ["li.w1", "li.w2", "li.w3", "li.w4", "li.w5", "li.w6", "li.w7", "li.w8"];
 /// The precision to which ratios are rounded, in millionths.
 const HUNDREDTH: u64 = 10_000;
 
 /// Returns the heading of a column of the job table.
-pub fn heading(column: Column, lang: Lang) -> &'static str {
+/*>>column_heading*/ pub fn heading(column: Column, lang: Lang) -> &'static str {
     match column {
         Column::Name => lang.pick("Job", "作业"),
         Column::Arrival => lang.pick("Arrival", "到达时间"),
@@ -26,7 +26,7 @@ pub fn heading(column: Column, lang: Lang) -> &'static str {
 }
 
 /// Builds the student's page, with blanks for the answers.
-pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
+/*>>question_page*/ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
     let lang = homework.lang;
     let task = instructions(lang, &sheet.set);
     let formulas = formulas(lang, &sheet.set);
@@ -35,7 +35,8 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
         let mut rows: Vec<_> =
             sheet.set.jobs.iter().map(|job| row("tr", &blank(&job.name))).collect();
         let mut means = blank(lang.pick("Mean", "平均"));
-        means[1] = "–".to_owned();
+        // The column of completion times has no mean.
+means[1] = "–".to_owned();
         rows.push(row("tr.means", &means));
         policy_section(
             homework,
@@ -53,7 +54,7 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
 }
 
 /// Builds the teacher's page, with the worked answers.
-pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
+/*>>answer_page*/ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
     let lang = homework.lang;
     let jobs = &sheet.set.jobs[..];
     let section = |(method, solution): (&Method, &Solution)| {
@@ -139,7 +140,7 @@ fn page(
 }
 
 /// Builds the job table, without its empty columns.
-fn jobs(lang: Lang, set: &JobSet) -> Markup {
+/*>>job_table*/ fn jobs(lang: Lang, set: &JobSet) -> Markup {
     let rows = rows_of(set);
     let is_used = |column: &Column| rows.iter().any(|row| !row[column.index()].is_empty());
     let columns: Vec<_> = Column::ALL.into_iter().filter(is_used).collect();
@@ -228,7 +229,7 @@ fn policy_section(homework: &Homework, method: Method, content: Vec<Markup>) -> 
     element("section", head.chain(content).collect())
 }
 
-fn results(lang: Lang, rows: Vec<Markup>) -> Markup {
+/*>>results_table*/ fn results(lang: Lang, rows: Vec<Markup>) -> Markup {
     let head = lang.pick(
         ["Job", "Completion", "Turnaround", "Weighted turnaround", "Wait"],
         ["作业", "完成时间", "周转时间", "带权周转时间", "等待时间"],
@@ -268,7 +269,7 @@ fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
 }
 
 /// Lists the values that `method` compares at each decision, if the job table does not show them.
-fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Option<Markup> {
+/*>>decision_list*/ fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Option<Markup> {
     let label = match method {
         Method::Hrrn => lang.pick("response ratios", "响应比"),
         Method::Basic(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),

@@ -33,7 +33,7 @@ pub struct VariantSearch {
     jobs: Vec<Job>,
     solutions: Vec<Solution>,
     /// The schedules of the table and of each sheet so far.
-    taken: Vec<Vec<Solution>>,
+    /*>>used_solutions*/ taken: Vec<Vec<Solution>>,
 }
 
 /// The allowed ranges of a variant's numbers, in multiples of `step`.
@@ -41,15 +41,14 @@ struct Ranges {
     /// The granularity of all times, in microseconds.
     step: u64,
     burst: RangeInclusive<u64>,
-    work: RangeInclusive<u64>,
+    /*>>total_burst*/ work: RangeInclusive<u64>,
     arrival: RangeInclusive<u64>,
     /// The range of the time from a job's arrival to its deadline.
-    due: RangeInclusive<u64>,
+    /*>>relative_deadline*/ due: RangeInclusive<u64>,
 }
 
 impl VariantSearch {
-    /// Starts a search at `table`. Returns `None` if its [`Difficulty`] cannot be measured, because
-    /// a Gantt chart is too long.
+    /// Starts a search at `table`. Returns `None` if [`Difficulty::new`] cannot measure it, as when a Gantt chart is too long.
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
         let difficulty = Difficulty::new(&table, methods)?;
         let jobs = table.jobs.clone();
@@ -123,8 +122,7 @@ impl VariantSearch {
     fn mutate_jobs(&mut self) -> Vec<Job> {
         let Self { rng, ranges, jobs: before, .. } = self;
         let mut jobs = before.clone();
-        // Pick two jobs and a kind of mutation. A kind that does not apply redraws the burst of job
-        // `a`.
+        // Pick two jobs and a kind of mutation: 0 swaps their bursts, 1 redraws both bursts, 2 swaps their priorities, 3 redraws a deadline, and 4 moves an arrival. Kind 5, and any kind that does not apply, redraws the burst of job `a`.
         let [a, b, kind] =
             [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);
         let mut draw = |range: &RangeInclusive<u64>| {

@@ -10,12 +10,12 @@ use switchyard_policies::queue::{LevelDiscipline, Queue, QueuePolicy};
 /// The maximum number of levels in a feedback queue, so that it can be solved by hand.
 const LEVELS_MAX: usize = 8;
 /// The maximum length of one value in the view state of a share link.
-const WORD_MAX: usize = 64;
+/*>>LINK_VALUE_BYTES_MAX*/ const WORD_MAX: usize = 64;
 
 /// A scheduling method: a [`Discipline`], or one that was added after that enum was released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Method {
+/*>>SchedulingMethod*/ pub enum Method {
     /// One of the basic textbook disciplines.
     Basic(Discipline),
     /// Highest response ratio next.
@@ -26,7 +26,7 @@ pub enum Method {
 
 /// A level of a feedback queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Level {
+/*>>FeedbackLevel*/ pub enum Level {
     /// Round robin; a job that uses up this quantum moves down.
     Quantum(Duration),
     /// First come, first served.
@@ -93,9 +93,8 @@ impl Level {
 }
 
 impl Settings {
-    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. Settings that do
-    /// not fit are stored only in the scenario.
-    pub fn to_link_word(&self) -> String {
+    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. The context switch time, and levels that would make the value too long, are stored only in the scenario.
+    /*>>to_link_value*/ pub fn to_link_word(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
         let word = table::rules_text(&self.rules)
             + &flags
@@ -113,7 +112,7 @@ impl Settings {
 
     /// Decodes the output of [`Self::to_link_word`]. Unrecognised parts leave the defaults
     /// unchanged.
-    pub fn from_link_word(word: &str) -> Self {
+    /*>>from_link_value*/ pub fn from_link_word(word: &str) -> Self {
         let defaults = Self::from(table::rules_of(word));
         let has = |flag| word.split(';').any(|part| part == flag);
         let levels =
@@ -205,8 +204,7 @@ impl Method {
         }
     }
 
-    /// Returns the method whose [`Self::key`] is `key`, or abbreviates the scenario policy name
-    /// `key`.
+    /// Returns the method whose [`Self::key`] is `key`. A scenario's name for the policy, such as `round_robin`, is accepted too.
     pub fn from_key(key: &str) -> Option<Self> {
         let key = Queue::ABBREVIATIONS
             .iter()
@@ -244,7 +242,7 @@ impl Method {
     }
 
     /// Returns the closest discipline: one that needs the same columns and preempts similarly.
-    pub fn discipline(self) -> Discipline {
+    /*>>closest_discipline*/ pub fn discipline(self) -> Discipline {
         match self {
             Self::Basic(discipline) => discipline,
             Self::Hrrn => Discipline::Sjf,

@@ -16,9 +16,8 @@ pub const JOB_COUNT: usize = 4;
 /// The maximum number of slots that a student fills in.
 const SLOTS_MAX: u64 = 80;
 
-/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct,
-/// and the processor has work from the start until the last job arrives.
-pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
+/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct, and each job arrives before the earlier ones can all have finished.
+/*>>generate_table*/ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
     let mut rng = Rng::stream(seed.into(), "practice");
     let mut priorities = (1..=JOB_COUNT).collect::<Vec<_>>();
     let mut arrival = 0;
@@ -26,10 +25,10 @@ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
     let row = |job: usize| {
         // The first job is long, so that others arrive while it runs.
         let burst = if job == 0 { 4 + rng.below(3) } else { 1 + rng.below(5) };
-        let first = 1 + rng.below(burst.max(2) - 1);
-        let length = 2 + rng.below(3);
-        let bursts = if has_io && job < JOB_COUNT - 1 && first < burst {
-            format!("{first} (disk {length}) {}", burst - first)
+        let cpu_before_io = 1 + rng.below(burst.max(2) - 1);
+        let io_length = 2 + rng.below(3);
+        let bursts = if has_io && job < JOB_COUNT - 1 && cpu_before_io < burst {
+            format!("{cpu_before_io} (disk {io_length}) {}", burst - cpu_before_io)
         } else {
             burst.to_string()
         };
@@ -50,7 +49,7 @@ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
 
 /// A Gantt chart in slots of equal length, up to the end of its last bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Slots {
+/*>>GanttSlots*/ pub struct Slots {
     /// The length of each slot: 1 time unit, or a fraction of it that divides all bars.
     pub length: Duration,
     /// The index of the job that runs in each slot, if any.
@@ -76,13 +75,13 @@ impl Slots {
     }
 
     /// Returns the start time of `slot`.
-    pub fn start(&self, slot: usize) -> Time {
+    /*>>start_time*/ pub fn start(&self, slot: usize) -> Time {
         Time(slot as u64 * self.length.0)
     }
 
     /// Returns the first slot that `answer` fills in incorrectly. Unanswered slots are `None` and
     /// are skipped.
-    pub fn first_wrong(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
+    /*>>first_wrong_slot*/ pub fn first_wrong(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
         self.jobs
             .iter()
             .zip(answer)
@@ -154,7 +153,7 @@ fn chosen_key(session: &Session, at: Time) -> Option<i64> {
 }
 
 /// Converts a queue's internal sort key to the value shown to the student.
-fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
+/*>>displayed_value*/ fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
     match method {
         Method::Basic(Discipline::Fcfs | Discipline::RoundRobin) => None,
         Method::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => {
@@ -163,7 +162,8 @@ fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
         Method::Basic(Discipline::Priority | Discipline::PreemptivePriority) => {
             set.jobs[job].priority.map(f64::from)
         }
-        Method::Hrrn => Some(-key as f64 / 1_000.0),
+        // The key is the negated response ratio, in thousandths.
+Method::Hrrn => Some(-key as f64 / 1_000.0),
         Method::Feedback => Some((level_of(key) + 1) as f64),
     }
 }

@@ -33,8 +33,7 @@ pub struct Solution {
 }
 
 impl Solution {
-    /// Returns the first time at or after `from` when a job is ready. A gap in the chart is idle
-    /// time until then, and a context switch afterwards.
+    /// Returns the first time at or after `from` when a job is ready, or `from` if none will be. A gap in the chart is idle time until then, and a context switch afterwards.
     pub fn idle_until(&self, jobs: &[Job], from: Time) -> Time {
         let ready_at = |(index, (job, times)): (usize, (&Job, &Times))| {
             let at = from.max(job.arrival);
@@ -121,7 +120,7 @@ impl JobSet {
     }
 
     /// Returns the job index for each task ID. The simulator numbers tasks in arrival order.
-    pub(super) fn by_task(&self) -> Vec<usize> {
+    /*>>job_indices_by_task*/ pub(super) fn by_task(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.jobs.len()).collect();
         order.order_by_key(|job| self.jobs[*job].arrival);
         order

@@ -30,7 +30,7 @@ pub enum Column {
 
 /// The reason why a cell is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
+/*>>CellError*/ pub enum Fault {
     /// The cell is not a number, or the number is too large.
     NoNumber,
     /// The burst is not greater than 0.
@@ -62,7 +62,7 @@ impl Column {
 
 /// The result of parsing a job table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reading {
+/*>>ParsedJobs*/ pub struct Reading {
     /// The jobs that can run, each with its row index.
     pub jobs: Vec<(usize, Job)>,
     /// The invalid cells, each as its row index, column and reason.
@@ -70,14 +70,15 @@ pub struct Reading {
 }
 
 /// Parses a job table. Empty rows are ignored.
-pub fn read(rows: &[Row]) -> Reading {
-    read_rows(rows, |_| None).0
+/*>>parse_jobs*/ pub fn read(rows: &[Row]) -> Reading {
+    let (parsed, _) = read_rows(rows, |_| None);
+parsed
 }
 
 /// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts
 /// of each job that can run.
 #[doc(hidden)]
-pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
+/*>>parse_jobs_with_io*/ pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
     read_rows(rows, |text| {
         parse_burst_list(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty())
     })
@@ -140,11 +141,11 @@ pub fn rows(plan: &Plan) -> Vec<Row> {
 
 /// Formats the jobs of `set` as table rows, including their I/O bursts.
 #[doc(hidden)]
-pub fn rows_of(set: &JobSet) -> Vec<Row> {
+/*>>job_set_rows*/ pub fn rows_of(set: &JobSet) -> Vec<Row> {
     set.jobs.iter().enumerate().map(|(index, job)| row(job, set.io_of(index))).collect()
 }
 
-fn row(job: &Job, io: &[IoBurst]) -> Row {
+/*>>job_row*/ fn row(job: &Job, io: &[IoBurst]) -> Row {
     let bursts = Bursts { work: job.burst, io: io.to_vec() }.text(|length| number(length.0));
     let bursts = if bursts.is_empty() { number(0) } else { bursts };
     let deadline = job.deadline.map(|deadline| number(deadline.0)).unwrap_or_default();
@@ -153,7 +154,7 @@ fn row(job: &Job, io: &[IoBurst]) -> Row {
 }
 
 /// Formats a time for the table, without a unit or trailing zeros.
-pub fn number(micros: u64) -> String {
+/*>>format_micros*/ pub fn number(micros: u64) -> String {
     let integer_part = micros / 1_000_000;
     let fraction = micros % 1_000_000;
     match fraction {
@@ -163,7 +164,7 @@ pub fn number(micros: u64) -> String {
 }
 
 /// Parses a typed time, with a decimal point or comma, into microseconds.
-pub fn micros(text: &str) -> Option<u64> {
+/*>>parse_micros*/ pub fn micros(text: &str) -> Option<u64> {
     /// The largest number allowed in a table. Simulating this many seconds takes no longer than
     /// simulating ten.
     const NUMBER_MAX: f64 = 1e9;
@@ -189,19 +190,19 @@ fn parse_priority(text: &str) -> Option<i32> {
 /// each line is a row, and a single line such as `P1 0 8, P2 1 4` or `P1 0 8; P2 1 4` is split into
 /// rows. The cells are then in the order of [`Column::ALL`], and rows of only one or two numbers
 /// have no names.
-pub fn pasted(text: &str) -> Vec<Row> {
+/*>>split_pasted_rows*/ pub fn pasted(text: &str) -> Vec<Row> {
     PastedTable::read(text, TimeUnit::Seconds).rows
 }
 
 /// Encodes `rules` compactly for a share link, such as `3;after;larger`.
-pub fn rules_text(rules: &Rules) -> String {
+/*>>encode_rules*/ pub fn rules_text(rules: &Rules) -> String {
     let after = if rules.arrival_first { "" } else { ";after" };
     let larger = if rules.larger_first { ";larger" } else { "" };
     format!("{}{after}{larger}", number(rules.quantum.0))
 }
 
 /// Decodes the output of [`rules_text`]. Unrecognised parts leave the defaults unchanged.
-pub fn rules_of(text: &str) -> Rules {
+/*>>decode_rules*/ pub fn rules_of(text: &str) -> Rules {
     let parts: Vec<_> = text.split(';').collect();
     let quantum = parts.first().and_then(|word| micros(word)).filter(|quantum| *quantum > 0);
     Rules {

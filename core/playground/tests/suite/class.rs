@@ -5,14 +5,13 @@ use switchyard_playground::markup::Lang;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{Assignment, puzzle};
 
-const LOG: &str =
+/*>>LOG_CODE*/ const LOG: &str =
     "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
-const ELECTION: &str =
+/*>>ELECTION_CODE*/ const ELECTION: &str =
     "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
 
-/// Grades `text` after replacing `@L` with `LOG`, `@E` with `ELECTION`, and `@1` and `@2` with the
-/// two parts of `LOG`.
-fn class(text: &str, custom: &[Assignment]) -> Class {
+/// Grades `text` after replacing `@L` with the code of the exercise `log`, `@E` with that of `election`, and `@1` and `@2` with the two parts of the former.
+/*>>grade_class*/ fn class(text: &str, custom: &[Assignment]) -> Class {
     let text = text
         .replace("@L", LOG)
         .replace("@E", ELECTION)

@@ -105,7 +105,7 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
 }
 
 #[test]
-fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
+fn practice_finds_each_wrong_slot_and_its_running_job() {
     for (seed, method) in (1..=27).zip(Method::ALL.into_iter().cycle()) {
         let mut set = job_set(&practice::table(seed, seed % 2 == 0, method), "2");
         set.settings.context_switch = Duration::from_secs((seed > 18).into());

@@ -77,7 +77,7 @@ fn results_are_in_table_order_regardless_of_arrival() {
 }
 
 #[test]
-fn a_scenario_carries_its_jobs() {
+fn plan_round_trips_through_a_scenario() {
     for discipline in Discipline::ALL {
         for larger_first in [false, true] {
             let rules =
@@ -105,7 +105,7 @@ fn pasted(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn tables_are_pasted_as_people_have_them() {
+fn common_table_formats_can_be_pasted() {
     let plain = ["P1 0 8", "P2 1 4"];
     for text in [
         "P1 0 8, P2 1 4",

@@ -75,7 +75,7 @@ impl Model<'_> {
         }
     }
 
-    fn head(&self) -> Option<usize> {
+    /*>>next_ready_job*/ fn head(&self) -> Option<usize> {
         let is_fifo = match self.method.discipline() {
             Discipline::PreemptivePriority => self.settings.preempted_to_back,
             discipline => matches!(discipline, Discipline::Fcfs | Discipline::RoundRobin),
@@ -124,7 +124,7 @@ impl Model<'_> {
         }
     }
 
-    fn choose(&mut self) {
+    /*>>dispatch*/ fn choose(&mut self) {
         let Some(head) = self.head() else { return };
         if let Some((job, _)) = self.running {
             let preempts = matches!(
@@ -183,7 +183,7 @@ impl Model<'_> {
     }
 }
 
-fn draw_job(rng: &mut Rng) -> (Job, Row) {
+/*>>random_job*/ fn draw_job(rng: &mut Rng) -> (Job, Row) {
     let first = u64::from(rng.below(5) > 0);
     let count = 1 + rng.below(5);
     let burst = |index: u64| match index % 2 {

@@ -6,7 +6,7 @@ use switchyard_import::table::{
     ColumnMap, MappedTable, TableError, attach_units, read_mapped, split_unit, unit_symbol,
 };
 
-/// The smallest unit whose fractions survive the importer, which counts microseconds.
+/// The smallest unit, in seconds, whose fractions survive the importer, which counts microseconds.
 const UNIT_MIN: f64 = 1e-3;
 /// The separators of cells, in the order in which they are tried before blanks.
 const SEPARATORS: [char; 4] = ['\t', '|', ';', ','];
@@ -45,11 +45,11 @@ impl PastedTable {
     /// Returns an error if a column is missing or a cell cannot be read.
     pub fn with_header(text: &str, map: &ColumnMap, unit: TimeUnit) -> Result<Self, TableError> {
         let MappedTable { mut table, additions, time_units, .. } = read_mapped(text, map)?;
-        let seconds = match time_units[..] {
+        let seconds_per_unit = match time_units[..] {
             [only] if unit == TimeUnit::AsWritten && only >= UNIT_MIN => only,
             _ => 1.0,
         };
-        table.notes.extend(time_units.iter().any(|unit| *unit != 1.0).then(|| unit_note(seconds)));
+        table.notes.extend(time_units.iter().any(|unit| *unit != 1.0).then(|| unit_note(seconds_per_unit)));
         let mut rows = Vec::new();
         for (index, task) in table.tasks.iter().enumerate() {
             let mut job = Job::from_task(task);
@@ -58,7 +58,7 @@ impl PastedTable {
                 io.iter_mut().flat_map(|burst| [&mut burst.after.0, &mut burst.length.0]);
             let deadline = job.deadline.as_mut().map(|deadline| &mut deadline.0);
             for time in io_times.chain([&mut job.arrival.0, &mut job.burst.0]).chain(deadline) {
-                *time = (*time as f64 / seconds + 0.5) as u64;
+                *time = (*time as f64 / seconds_per_unit + 0.5) as u64;
             }
             rows.push(row(&job, &io));
         }
@@ -154,7 +154,7 @@ fn cells(line: &str) -> Vec<&str> {
 
 /// Splits a line such as `P1 0 3 (2) 2 1` into cells. The burst list ends with the number after the
 /// last parenthesis.
-fn with_bursts(line: &str) -> Option<Vec<&str>> {
+/*>>split_with_burst_list*/ fn with_bursts(line: &str) -> Option<Vec<&str>> {
     let (name, rest) = line.split_once(' ')?;
     let (arrival, rest) = rest.trim_start().split_once(' ')?;
     let after_io = rest.rsplit_once([')', '）'])?.1.trim_start();
