@@ -36,7 +36,7 @@ pub struct Arrival {
 
 /// An attempt at the head of a queue.
 #[derive(Clone, Copy, Debug)]
-pub struct Head {
+/*>>QueueHead*/ pub struct Head {
     /// The current time.
     pub now: Time,
     /// Index of the queue.
@@ -90,7 +90,7 @@ impl Family for Admit {
     ];
 }
 
-const RATE: Param =
+/*>>RATE_PARAM*/ const RATE: Param =
     Param::real("rate", 1e-6, 1e9, 100.0, "Long-term rate, in attempts per second.");
 
 fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {

@@ -171,7 +171,7 @@ pub struct Context<'a> {
 impl Context<'_> {
     /// Records `node` as a candidate with this `score`. The caller marks the winner.
     #[inline]
-    pub fn note(&mut self, node: NodeId, score: i64) {
+    /*>>record_candidate*/ pub fn note(&mut self, node: NodeId, score: i64) {
         if let Some(candidates) = &mut self.why {
             candidates.push(Candidate::node(node, score));
         }
@@ -179,7 +179,7 @@ impl Context<'_> {
 
     /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is
     /// better than `bound`, and `proved` is whether the plan is known to be optimal.
-    pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
+    /*>>record_search_result*/ pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
         if let Some(candidates) = &mut self.why {
             let verdict = if proved { Verdict::Proved } else { Verdict::Unproved };
             candidates.insert(0, Candidate { who: CandidateId::Bound, score: bound, verdict });

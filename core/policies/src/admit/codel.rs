@@ -38,8 +38,10 @@ struct Codel {
 
 #[derive(Clone, Default)]
 struct State {
+    /// The RFC's `first_above_time`: one interval after the delay reached the target, or `None` while the delay is below it or the queue is nearly empty.
     first_above: Option<Time>,
     phase: Phase,
+    /// The time of the next drop, in microseconds.
     drop_next: f64,
     count: u32,
     last_count: u32,

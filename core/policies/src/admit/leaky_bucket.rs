@@ -41,7 +41,8 @@ impl Admitter for Bucket {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         let now = arrival.now.0 as f64;
         let delay = (self.next_departure - now).max(0.0);
-        if delay / self.gap > self.queue_limit + 1e-9 {
+        // The small margin allows for floating-point rounding.
+if delay / self.gap > self.queue_limit + 1e-9 {
             return Err(Failure::RateLimited);
         }
         self.next_departure = now + delay + self.gap;

@@ -27,9 +27,10 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 pub struct Red {
     weight: f64,
     max_p: f64,
+    /// Number of arrivals since the last drop, or −1 while the average is below `min`, as in the paper.
     count: f64,
     /// Range of average queue lengths in which drops are random.
-    pub band: std::ops::Range<f64>,
+    /*>>random_drop_range*/ pub band: std::ops::Range<f64>,
     pub average: f64,
 }
 

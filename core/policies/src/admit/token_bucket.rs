@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 };
 
 #[derive(Clone)]
-pub struct Bucket {
+/*>>TokenBucket*/ pub struct Bucket {
     rate: f64,
     burst: f64,
     refilled_at: Time,

@@ -25,7 +25,7 @@ use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 use switchyard_base::rng::Rng;
 
-/// The keys of the balancers that can be arms.
+/// The options of an arm parameter: `none` for an unused arm, followed by the keys of the balancers that can be arms.
 const ARMS: &[&str] = &[
     "none",
     "round_robin",
@@ -45,6 +45,7 @@ const ARMS: &[&str] = &[
 const UCB1: usize = 0;
 const THOMPSON: usize = 1;
 
+/// Returns the parameter for one arm. `default` is an index into [`ARMS`].
 const fn arm(key: &'static str, default: usize) -> Param {
     Param { key, help: "A balancer to try.", kind: ParamKind::Choice { options: ARMS, default } }
 }
@@ -86,6 +87,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         let policies = chosen.filter_map(BalancePolicy::new).map(|policy| policy.build());
         let mut balancers: Vec<_> = policies.collect();
         if balancers.is_empty() {
+// Fall back to round robin.
             balancers.extend(BalancePolicy::new(ARMS[1]).map(|policy| policy.build()));
         }
         Box::new(Bandit {
@@ -114,7 +116,7 @@ struct Bandit {
 
 /// Reward statistics of a set of arms.
 #[derive(Clone)]
-pub struct Arms {
+/*>>ArmStatistics*/ pub struct Arms {
     /// Number of rewards per arm, which is fractional after discounting.
     plays: Vec<f64>,
     /// Sum of the rewards per arm.
@@ -127,7 +129,7 @@ impl Arms {
     }
 
     /// Adds `reward` to `arm`, after multiplying all earlier statistics by `discount`.
-    pub fn reward(&mut self, arm: usize, reward: f64, discount: f64) {
+    /*>>record_reward*/ pub fn reward(&mut self, arm: usize, reward: f64, discount: f64) {
         if discount < 1.0 {
             self.plays.iter_mut().chain(&mut self.sums).for_each(|count| *count *= discount);
         }
@@ -141,14 +143,16 @@ impl Arms {
 
     /// Returns the arm with the largest `score`; ties go to the first.
     fn argmax(&self, mut score: impl FnMut(usize) -> f64) -> usize {
-        let mut best = (0, score(0));
+        let mut best_arm = 0;
+let mut best_score = score(0);
         for arm in 1..self.plays.len() {
             let score = score(arm);
-            if score > best.1 {
-                best = (arm, score);
+            if score > best_score {
+best_arm = arm;
+best_score = score;
             }
         }
-        best.0
+        best_arm
     }
 
     /// Returns the arm that UCB1 plays next: each arm once, then the one with the largest upper
@@ -182,7 +186,7 @@ impl Arms {
 
 /// Draws from the gamma distribution with this `shape`, which must be at least 1 (Marsaglia and
 /// Tsang 2000).
-fn gamma(shape: f64, rng: &mut Rng) -> f64 {
+/*>>sample_gamma*/ fn gamma(shape: f64, rng: &mut Rng) -> f64 {
     let d = shape - 1.0 / 3.0;
     let c = 1.0 / (9.0 * d).sqrt();
     loop {
@@ -197,7 +201,7 @@ fn gamma(shape: f64, rng: &mut Rng) -> f64 {
 }
 
 /// Draws from the standard normal distribution by Marsaglia's polar method.
-fn normal(rng: &mut Rng) -> f64 {
+/*>>sample_normal*/ fn normal(rng: &mut Rng) -> f64 {
     loop {
         let x = 2.0 * rng.unit() - 1.0;
         let y = 2.0 * rng.unit() - 1.0;
@@ -209,7 +213,7 @@ fn normal(rng: &mut Rng) -> f64 {
 }
 
 impl Bandit {
-    fn next(&self, rng: &mut Rng) -> usize {
+    /*>>select_arm*/ fn next(&self, rng: &mut Rng) -> usize {
         let unrewarded = (0..self.decision_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
         if let Some(least_used) = unrewarded.min_by_key(|arm| self.decision_counts[*arm]) {
             return least_used;

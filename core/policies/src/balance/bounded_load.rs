@@ -48,7 +48,7 @@ struct BoundedLoad {
 }
 
 /// Returns the load factor, in thousandths.
-pub(super) fn factor(values: KeyedValues<'_>) -> u64 {
+/*>>load_factor_thousandths*/ pub(super) fn factor(values: KeyedValues<'_>) -> u64 {
     (values.real("load_factor") * 1_000.0 + 0.5) as u64
 }
 

@@ -10,7 +10,7 @@ use switchyard_base::ids::NodeId;
 /// The hash ring that a balancer builds for a set of nodes.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Circle {
+/*>>RingLayout*/ pub struct Circle {
     ring: Ring,
     /// The ring's hash function; `None` for ketama, whose positions have 32 bits.
     hash: Option<RingHash>,
@@ -54,7 +54,7 @@ impl Circle {
 }
 
 /// Converts a 64-bit hash to a fraction of the circle.
-pub fn turn_fraction(hash: u64) -> f64 {
+/*>>ring_fraction*/ pub fn turn_fraction(hash: u64) -> f64 {
     hash as f64 / u64::MAX as f64
 }
 

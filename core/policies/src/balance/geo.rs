@@ -1,9 +1,6 @@
 //! Geo: the node nearest to the client, in latency.
 //!
-//! Latency-based routing, as in DNS services and Envoy's zone-aware routing. Ties in distance,
-//! mainly within a region, go to the node with the fewest unfinished tasks, then to the lowest
-//! index. Spillover to the next region when the nearest is full or unhealthy is not modelled: a
-//! node without free capacity is simply ineligible.
+//! Latency-based routing, as in DNS services and Envoy's zone-aware routing. Ties in distance, mainly within a region, go to the node with the fewest unfinished tasks, then to the lowest index. There is no gradual spillover: a task goes to a farther region only if no nearer node is eligible.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::clock::Duration;

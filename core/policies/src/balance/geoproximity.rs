@@ -11,7 +11,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
 
 /// The earth's mean radius.
-pub const EARTH_KM: f64 = 6_371.008_8;
+/*>>EARTH_RADIUS_KM*/ pub const EARTH_KM: f64 = 6_371.008_8;
 
 /// Distance assumed for a region without coordinates, which exceeds every real distance.
 const UNKNOWN_KM: f64 = 100_000.0;

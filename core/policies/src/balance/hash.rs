@@ -30,7 +30,7 @@ pub enum RingHash {
 }
 
 /// The names of the ring hash functions in scenario files.
-pub const HASHES: &[&str] = &["xxhash64", "murmur2"];
+/*>>RING_HASH_NAMES*/ pub const HASHES: &[&str] = &["xxhash64", "murmur2"];
 
 impl RingHash {
     /// Returns the hash function at `index` in [`HASHES`].

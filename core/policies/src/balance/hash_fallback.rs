@@ -5,7 +5,7 @@ use super::{Context, NodeState};
 use switchyard_base::ids::NodeId;
 
 /// Maximum number of runners-up that are recorded as candidates.
-const NOTED_MAX: usize = 3;
+/*>>RUNNERS_UP_MAX*/ const NOTED_MAX: usize = 3;
 /// Maximum number of positions that are searched for runners-up.
 const VISITED_MAX: usize = 64;
 
@@ -27,7 +27,7 @@ impl MemberSnapshot {
 }
 
 /// Returns the nodes that have not been removed, including those believed to be down.
-pub(super) fn in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
+/*>>nodes_in_service*/ pub(super) fn in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
     nodes.iter().filter(|node| !node.removed).collect()
 }
 

@@ -50,12 +50,13 @@ impl Balancer for JumpHash {
 }
 
 /// Returns the bucket of `key`, from 0 to `buckets` − 1. `buckets` must not be 0.
-pub fn jump(mut key: u64, buckets: u32) -> u32 {
+/*>>jump_bucket*/ pub fn jump(mut key: u64, buckets: u32) -> u32 {
     let mut bucket = 0;
     let mut next = 0;
     while next < u64::from(buckets) {
         bucket = next;
-        key = key.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(1);
+        // The paper's linear congruential generator. Its top 31 bits, as a fraction of 2³¹, set the next jump.
+key = key.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(1);
         next = ((bucket + 1) as f64 * (2_147_483_648.0 / ((key >> 33) + 1) as f64)) as u64;
     }
     bucket as u32

@@ -1,13 +1,7 @@
 //! Ketama: consistent hashing as memcached clients and nginx do it, 160 points on the ring for each
 //! unit of weight.
 //!
-//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. A node's
-//! first point is the crc32 of its host, a zero byte and its port; each further point is that CRC
-//! continued over the four little-endian bytes of the previous point. If points collide, only the
-//! first is kept. A key belongs to the first point at or after its crc32. A node's points do not
-//! depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one
-//! of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more
-//! than 2²⁰ points, every node's count is scaled down.
+//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. Each point of a node is the crc32 of its host, a zero byte, its port, and the four little-endian bytes of the previous point (0 for the first). If points collide, only the first is kept. A key belongs to the first point at or after its crc32. A node's points do not depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more than 2²⁰ points, every node's count is scaled down.
 
 use super::hash::CRC32;
 use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
@@ -17,7 +11,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
 
 /// Points on the ring for each unit of weight.
-pub const POINTS: u64 = 160;
+/*>>POINTS_PER_WEIGHT*/ pub const POINTS: u64 = 160;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "ketama",
@@ -53,7 +47,7 @@ impl Balancer for Ketama {
     }
 }
 
-pub(super) fn ring(members: &[&NodeState]) -> Ring {
+/*>>build_ring*/ pub(super) fn ring(members: &[&NodeState]) -> Ring {
     let points = |node: &NodeState| u64::from(node.weight) * POINTS;
     let total_points: u64 = members.iter().map(|node| points(node)).sum();
     let mut ring = Vec::new();
@@ -86,7 +80,7 @@ fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
 
 /// Splits `server` into host and port. A name that does not end in a colon and digits is all host,
 /// as is the path of a Unix socket.
-fn address(server: &str) -> (&str, &str) {
+/*>>split_address*/ fn address(server: &str) -> (&str, &str) {
     if let (Some(scheme), Some(path)) = (server.get(..5), server.get(5..))
         && scheme.eq_ignore_ascii_case("unix:")
     {

@@ -26,7 +26,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 
 /// Number of consecutive `pick_after` calls that scan all nodes before an index is built. Building
 /// it costs about as many scans.
-const INDEX_AFTER: u32 = 32;
+/*>>SCANS_BEFORE_INDEXING*/ const INDEX_AFTER: u32 = 32;
 
 #[derive(Clone, Default)]
 struct LeastConnections {
@@ -106,12 +106,13 @@ impl Balancer for LeastConnections {
     }
 }
 
-fn note_load(cx: &mut Context, node: &NodeState) {
+/// Records `node` as a candidate, scored by its unfinished tasks per unit of weight, in thousandths.
+/*>>record_load*/ fn note_load(cx: &mut Context, node: &NodeState) {
     cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
 }
 
 /// Compares two nodes by `active / weight`.
-pub(super) fn compare(a: &NodeState, b: &NodeState) -> Ordering {
+/*>>compare_load*/ pub(super) fn compare(a: &NodeState, b: &NodeState) -> Ordering {
     tiers::compare((a.active, a.weight), (b.active, b.weight))
 }
 

@@ -55,18 +55,18 @@ pub(super) fn localities(nodes: &[NodeState]) -> Vec<Locality> {
 }
 
 /// Converts a factor to the nearest whole percentage.
-pub(super) fn percent(factor: f64) -> u64 {
+/*>>factor_to_percent*/ pub(super) fn percent(factor: f64) -> u64 {
     (factor * 100.0 + 0.5) as u64
 }
 
 /// Returns the percentage of its share that a region can take when `up` of its `nodes` are up,
 /// rounded down and at most 100. `factor` is in percent.
-pub fn health(up: u64, nodes: u64, factor: u64) -> u64 {
+/*>>health_percent*/ pub fn health(up: u64, nodes: u64, factor: u64) -> u64 {
     (factor * up / nodes.max(1)).min(100)
 }
 
 /// Converts `shares` to whole percentages that sum to 100, by the largest remainder method.
-pub fn percents(shares: &[u64]) -> Vec<u64> {
+/*>>apportion_percentages*/ pub fn percents(shares: &[u64]) -> Vec<u64> {
     let total = shares.iter().map(|share| u128::from(*share)).sum::<u128>().max(1);
     let exact = |index: usize| 100 * u128::from(shares[index]);
     let mut rounded: Vec<u64> =
@@ -100,7 +100,7 @@ pub(super) fn least_loaded(
 }
 
 /// Sorts `localities` by their distance from the client, nearest first.
-pub(super) fn nearest_first(localities: &mut [Locality], distance: impl Fn(RegionId) -> Duration) {
+/*>>sort_nearest_first*/ pub(super) fn nearest_first(localities: &mut [Locality], distance: impl Fn(RegionId) -> Duration) {
     sort_by_key(localities, |locality| (distance(locality.region).0, locality.region.0.into()));
 }
 

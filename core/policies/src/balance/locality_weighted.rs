@@ -53,7 +53,7 @@ impl LocalityWeighted {
     }
 
     /// Draws a region among those with free capacity, in proportion to their shares.
-    fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
+    /*>>draw_region*/ fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
         let with_capacity = || localities.iter().filter(|locality| locality.has_capacity);
         let share = |region: &Locality| {
             region.weight * health(region.up_count, region.node_count, self.factor)

@@ -1,11 +1,10 @@
-//! LVS weighted round robin: cycles over the nodes with a weight threshold that falls from the
-//! largest weight to the smallest.
+//! LVS weighted round robin: cycles over the nodes with a weight threshold that falls from the largest weight to the weights' greatest common divisor.
 //!
 //! Linux Virtual Server, `ip_vs_wrr`. A round visits all nodes in ID order and chooses those whose
 //! weight is at least the threshold. After each round the threshold falls by the greatest common
 //! divisor of the weights, and after the last it restarts at the largest weight. Weights 4, 3, 2
 //! give a a b a b c a b c. The shares equal those of smooth weighted round robin, but heavy nodes
-//! come in runs: 6, 1, 1 begins with five turns of the first. The largest weight and the divisor
+//! come in runs: 6, 1, 1 begins with six turns of the first. The largest weight and the divisor
 //! count eligible nodes only; if the threshold is above all their weights, a new cycle begins.
 
 use super::{Balancer, Context, NodeState, Request};

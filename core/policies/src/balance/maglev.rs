@@ -101,7 +101,7 @@ pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
 
 /// Returns the host index for each slot, or an empty table if there are no members. `slots` must be
 /// prime, offsets below it and skips at least 1, so that every host's permutation covers all slots.
-pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
+/*>>build_table*/ pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
     let Some(heaviest) = members.iter().map(|member| u64::from(member.weight)).max() else {
         return Vec::new();
     };
@@ -134,7 +134,7 @@ mod tests {
     use super::*;
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
-    fn filled(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
+    /*>>table_for_hosts*/ fn filled(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
         table(&table_members(hosts, slots), slots)
     }
 

@@ -22,7 +22,7 @@ use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 /// Cost of a busy node that has not responded yet, which exceeds any response time.
-const PENALTY: f64 = 1e18;
+/*>>NO_RESPONSE_COST*/ const PENALTY: f64 = 1e18;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "peak_ewma",
@@ -108,7 +108,8 @@ impl PeakEwma {
             average.observe(now, 0.0, decay, peak);
         }
         if average.micros == 0.0 && node.active > 0 {
-            PENALTY + f64::from(node.active) * 1e6
+            // The factor keeps the task count from being rounded away in so large a sum.
+PENALTY + f64::from(node.active) * 1e6
         } else {
             average.micros * (f64::from(node.active) + 1.0)
         }
