@@ -18,14 +18,14 @@ use std::collections::BinaryHeap;
 /// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
 /// first, which instantiates the standard sort at each call site.
 /*>>CollectOrdered*/ pub trait Gather: Iterator + Sized {
-    /*>>collect_by_insertion*/ fn gather<C: Default + Extend<Self::Item>>(self) -> C {
+    /*>>collect_ordered*/ fn gather<C: Default + Extend<Self::Item>>(self) -> C {
         let mut collection = C::default();
         collection.extend(self);
         collection
     }
 
     /// Collects `Result` items, stopping at the first error.
-    /*>>try_collect_by_insertion*/ fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
+    /*>>try_collect_ordered*/ fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
     where
         Self: Iterator<Item = Result<T, E>>,
     {
