@@ -46,7 +46,7 @@ impl Text {
     }
 }
 
-/// Formats the English or the Chinese format string, depending on the language.
+/// Formats the English or the Chinese format string, depending on the language. Spaces between Chinese characters are removed.
 #[macro_export]
 macro_rules! translate {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
@@ -110,18 +110,18 @@ impl Language {
     }
 
     /// Translates `text` and replaces its placeholders with `values`.
-    pub fn fill(self, text: impl Template, values: &[&str]) -> String {
+    /*>>translate_with*/ pub fn fill(self, text: impl Template, values: &[&str]) -> String {
         fill_template(self.translate(text), values)
     }
 
     /// Fills `singular` if `count` is 1 and `plural` otherwise, with the count as `{0}`. Chinese
     /// uses the same wording for both.
-    pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
+    /*>>translate_count*/ pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
         self.fill(if count == 1 { singular } else { plural }, &[&count.to_string()])
     }
 
     /// Joins `names` as in prose, such as "a, b and c".
-    pub fn list(self, names: &[String]) -> String {
+    /*>>join_with_and*/ pub fn list(self, names: &[String]) -> String {
         let (comma, and) = if self == Self::En { (", ", " and ") } else { ("、", " 和 ") };
         match names {
             [first @ .., last] if !first.is_empty() => first.join(comma) + and + last,
@@ -131,7 +131,7 @@ impl Language {
 
     /// Joins the non-empty `sentences` into a paragraph. Chinese has no space between them.
     #[doc(hidden)]
-    pub fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
+    /*>>join_sentences*/ pub fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
         let sentences: Vec<_> =
             sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
         sentences.join(if self == Self::En { " " } else { "" })
@@ -173,12 +173,12 @@ pub fn remove_cjk_spaces(text: &str) -> String {
 }
 
 /// Returns whether `ch` counts as full-width, like Chinese characters (U+2E80 and above).
-pub fn is_wide(ch: char) -> bool {
+/*>>is_full_width*/ pub fn is_wide(ch: char) -> bool {
     ch >= '\u{2e80}'
 }
 
 /// Formats `number` followed by an English `noun`, using the regular plural if needed.
-pub fn count<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
+/*>>count_with_noun*/ pub fn count<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
     match noun.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o', 'u'])) {
         _ if number == N::from(1) => format!("1 {noun}"),
         Some(stem) => format!("{number} {stem}ies"),
@@ -193,7 +193,7 @@ pub fn capitalised(text: &str) -> String {
 }
 
 /// Truncates `text` to `max` characters, the last of which is an ellipsis if anything was cut.
-pub fn shortened(text: &str, max: usize) -> String {
+/*>>truncate_with_ellipsis*/ pub fn shortened(text: &str, max: usize) -> String {
     match text.chars().nth(max) {
         Some(_) => text.chars().take(max.saturating_sub(1)).chain(['…']).collect(),
         None => text.to_owned(),
