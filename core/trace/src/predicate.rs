@@ -130,11 +130,11 @@ impl Predicate {
     }
 
     /// Creates a predicate that holds right after an event of `category`.
-    pub fn on(category: EventCategory) -> Self {
+    /*>>on_event*/ pub fn on(category: EventCategory) -> Self {
         Self { text: format!("on {}", category.name()), condition: Condition::On(category) }
     }
 
-    /// Returns the source text.
+    /// Returns the source text, without surrounding whitespace.
     pub fn text(&self) -> &str {
         &self.text
     }
@@ -142,9 +142,8 @@ impl Predicate {
     /// Checks that every node, task and metric in the predicate exists in `names`.
     ///
     /// # Errors
-    /// Returns an error if a name is unknown. The message gives the first such name and the valid
-    /// alternatives.
-    pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
+    /// Returns an error for the first unknown name. The message may suggest valid names.
+    /*>>check_names*/ pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         names.check(&self.condition)
     }
 
@@ -282,16 +281,15 @@ impl ExpectationTarget {
     /// Checks that every node, task and metric in the target exists in `names`.
     ///
     /// # Errors
-    /// Returns an error if a name is unknown. The message gives the first such name and the valid
-    /// alternatives.
-    pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
+    /// Returns an error for the first unknown name. The message may suggest valid names.
+    /*>>check_names*/ pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         match &self.0 {
             TargetKind::Quantity(quantity) => names.check_quantity(quantity),
             TargetKind::Condition(condition) => names.check(condition),
         }
     }
 
-    /// Returns the target's current value, or `None` if the run has no such metric.
+    /// Returns the target's current value, or `None` if it is a metric or a node's gauge that has no value in this run.
     pub fn value(&self, facts: &(impl Facts + ?Sized)) -> Option<f64> {
         match &self.0 {
             TargetKind::Quantity(quantity) => quantity.value(facts),

@@ -97,7 +97,7 @@ pub enum EventKind {
         remaining: Duration,
         why: DecisionReason,
     },
-    /// A worker preempted the task, because its time slice expired or another task displaced it.
+    /// A worker stopped the task before its end, for example because its time slice expired, the task `by` displaced it, or the control plane recalled it.
     TaskPreempted {
         task: TaskId,
         node: NodeId,
@@ -112,7 +112,7 @@ pub enum EventKind {
     TaskCompleted { task: TaskId, node: NodeId, attempt: u32, turnaround: Duration, late: bool },
     /// The task went back to the dispatcher with a new attempt number.
     TaskRequeued { task: TaskId, attempt: u32, reason: RequeueReason },
-    /// A queue was full, or nothing can ever run the task.
+    /// The task was rejected: a queue was full, it can never run, or it was dropped.
     TaskRejected { task: TaskId, reason: RejectReason },
     /// The ledger or a worker refused a message with an outdated attempt number.
     Fenced { task: TaskId, node: NodeId, attempt: u32, current: u32, what: MessageKind },
@@ -187,7 +187,7 @@ pub enum EventKind {
     ReadAnswered { index: u64, recorded: u64 },
     /// A control node refused a read, because it is not the leader or cannot confirm that it is.
     ReadRefused { leader: Option<ReplicaId> },
-    /// The network was cut. `ways` is the number of directed links that now deliver nothing.
+    /// The network was cut. `ways` is the number of directed links that were newly cut.
     NetworkCut { ways: u32 },
     /// The network was healed.
     NetworkHealed,
@@ -309,7 +309,7 @@ pub enum Rule {
     Place(u8),
     /// The time slice expired.
     Slice,
-    /// The worker followed a command of the control plane, which determines its queue.
+    /// No queue policy of the worker decided: it followed a command of the control plane, or stopped a task that was dropped.
     Order,
     /// An earlier leader made the decision, and its reason is no longer available.
     Inherited,
@@ -451,7 +451,7 @@ impl MessageKind {
     ];
 
     /// Returns the kind for the consensus message `name`.
-    pub fn between_replicas(name: MessageName) -> Self {
+    /*>>from_consensus_message*/ pub fn between_replicas(name: MessageName) -> Self {
         match name.protocol {
             0 => Self::RAFT_KINDS[usize::from(name.kind)],
             _ => Self::Protocol(name),

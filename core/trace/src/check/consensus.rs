@@ -14,8 +14,7 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::SliceQueue;
 use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
 
-/// The number of recent entries that are remembered, far more than replicas ever differ by between
-/// two snapshots.
+/// The number of recent committed entries that are remembered, far more than replicas ever differ by between two snapshots. Twice as many entries are remembered for Log Matching.
 const ENTRIES_MAX: usize = 4_096;
 /// The number of recent terms whose leader is remembered.
 const LEADERS_MAX: usize = 256;
@@ -43,7 +42,7 @@ pub struct LogChecker {
     replicas: Vec<ReplicaSnapshot>,
     /// The leader elected in each term, in ascending order of term.
     leaders: SliceQueue<(Term, ReplicaId)>,
-    /// Every entry that was seen in any log, by index and then by term, ascending.
+    /// The most recent entries that were seen in any log, by index and then by term, ascending.
     entries: SliceQueue<(Index, EntryDigest)>,
     /// The committed entries, starting at index `committed_first`.
     committed: SliceQueue<EntryDigest>,
@@ -93,11 +92,11 @@ impl LogChecker {
         let before = std::mem::replace(&mut self.replicas[position], snapshot);
         let old_status = before.status;
         let last = before.status.last;
-        let has_grown = replica.term_at(last) == Some(before.last_term);
+        let keeps_old_entries = replica.term_at(last) == Some(before.last_term);
         let is_leader = status.role == Role::Leader;
         let was_leader = old_status.role == Role::Leader && old_status.term == status.term;
         // Compaction only removes entries from the front of the log.
-        if is_leader && was_leader && last > status.base && !has_grown {
+        if is_leader && was_leader && last > status.base && !keeps_old_entries {
             return Err(violation(Invariant::LeaderAppendOnly, last));
         }
         if is_leader && !was_leader {
@@ -115,7 +114,7 @@ impl LogChecker {
             }
         }
         if replica.has_log_matching() {
-            let from = if has_grown { last } else { status.base };
+            let from = if keeps_old_entries { last } else { status.base };
             self.check_log_matching(replica, from, status.last)
                 .map_err(|index| violation(Invariant::LogMatching, index))?;
         }
@@ -127,7 +126,7 @@ impl LogChecker {
     }
 
     /// Resets the recorded state of replica `id`, which crashed and lost its memory.
-    pub fn crashed(&mut self, id: ReplicaId) {
+    /*>>record_crash*/ pub fn crashed(&mut self, id: ReplicaId) {
         if let Some(snapshot) = self.replicas.get_mut(usize::from(id.0)) {
             *snapshot = ReplicaSnapshot::default();
         }
@@ -135,7 +134,7 @@ impl LogChecker {
 
     /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum
     /// by itself had counted them as committed, but nothing after `applied` was acknowledged.
-    pub fn withdraw(&mut self, applied: Index) {
+    /*>>retract_commits*/ pub fn withdraw(&mut self, applied: Index) {
         let last_committed =
             self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
         self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
@@ -155,15 +154,13 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Returns whether the new leader `replica` has the last entry that was committed in an earlier
-    /// term. A leader that `has_led` in this term before a restart must also have the entries that
-    /// it committed then.
-    fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
+    /// Returns whether the new leader `replica` has the last committed entry, or need not have it. The entry is required if it was committed in an earlier term, or in this term if the replica `has_led` in it before a restart.
+    /*>>has_committed_entries*/ fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
         let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
-        let is_later =
+        let is_committed_after_election =
             self.committed_in > status.term || self.committed_in == status.term && !has_led;
-        is_later || index <= status.base || replica.term_at(index) == Some(last.term)
+        is_committed_after_election || index <= status.base || replica.term_at(index) == Some(last.term)
     }
 
     /// Records the entries after `from` and compares those seen before. Returns the index of a
@@ -328,15 +325,15 @@ mod tests {
     /// The others must pass.
     fn last_violation(states: &[(u8, Replica)]) -> Option<Invariant> {
         let mut checker = LogChecker::default();
-        let (last, others) = states.split_last().expect("there are looks");
+        let ((last_id, last_replica), others) = states.split_last().expect("there are looks");
         for (id, replica) in others {
             assert_eq!(checker.check_replica(ReplicaId(*id), replica), Ok(()));
         }
-        checker.check_replica(ReplicaId(last.0), &last.1).err().map(|violation| violation.invariant)
+        checker.check_replica(ReplicaId(*last_id), last_replica).err().map(|violation| violation.invariant)
     }
 
     #[test]
-    fn replicas_that_agree_break_nothing() {
+    fn agreeing_replicas_violate_no_invariant() {
         let log = [(1, 10), (1, 11), (2, 12)];
         let states = [
             (0, replica(0, 1, true, &log[..2], 1)),

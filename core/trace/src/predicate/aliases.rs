@@ -46,7 +46,7 @@ const COLUMNS: [(&str, &str); 12] = [
 
 /// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and
 /// `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
-pub fn released_name(name: &str) -> String {
+/*>>canonical_metric_key*/ pub fn released_name(name: &str) -> String {
     // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
     let column_key =
         |(prefix, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(prefix)?));
@@ -54,8 +54,8 @@ pub fn released_name(name: &str) -> String {
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
-/// Returns the display name of a released key. This is the inverse of [`released_name`].
-pub fn plain_name(key: &str) -> String {
+/// Returns the display name of a released key. This reverses [`canonical_metric_key`], except that it never returns a column name such as `wait_mean`.
+/*>>metric_display_name*/ pub fn plain_name(key: &str) -> String {
     rename_group(&rename_ending(key, RELEASED, PLAIN), RELEASED, PLAIN)
 }
 

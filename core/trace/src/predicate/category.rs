@@ -112,12 +112,12 @@ impl EventCategories {
 
     /// Returns the union of `self` and `other`.
     #[must_use]
-    pub fn and(self, other: Self) -> Self {
+    /*>>union*/ pub fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
     /// Returns whether the set contains `category`.
-    pub fn has(self, category: EventCategory) -> bool {
+    /*>>contains*/ pub fn has(self, category: EventCategory) -> bool {
         self.0 & category.bit() != 0
     }
 }

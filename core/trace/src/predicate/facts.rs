@@ -82,13 +82,13 @@ impl NodeState {
 pub enum TaskState {
     /// A client has sent the task. Once true, this stays true.
     Arrived,
-    /// The control plane has recorded the task, and it is not running.
+    /// The control plane has recorded the task, which has not ended and is not running.
     Waiting,
     /// A worker is running the task.
     Running,
     /// The control plane has recorded the task as completed. Once true, this stays true.
     Finished,
-    /// The task was rejected. Once true, this stays true.
+    /// The task was rejected. This stays true for as long as the run retains the task.
     Rejected,
     /// The task is unfinished past its deadline, or was completed after it.
     Late,
@@ -111,7 +111,7 @@ impl TaskState {
 /// A numeric property of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
-pub enum Gauge {
+/*>>NodeGauge*/ pub enum Gauge {
     /// The number of tasks waiting at a worker.
     Queue,
     /// The number of tasks running on a worker.

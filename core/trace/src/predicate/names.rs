@@ -9,7 +9,7 @@ const SUGGESTIONS_MAX: usize = 24;
 
 /// The names that exist in a run.
 #[derive(Default)]
-pub struct Names<'a> {
+/*>>ValidNames*/ pub struct Names<'a> {
     /// The workers.
     pub workers: Vec<String>,
     /// The control nodes.
@@ -26,7 +26,7 @@ pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 impl Names<'_> {
     /// Adds the names of further workers and control nodes, skipping duplicates.
     #[must_use]
-    pub fn and(
+    /*>>with_nodes*/ pub fn and(
         mut self,
         workers: impl IntoIterator<Item = String>,
         control: impl IntoIterator<Item = String>,

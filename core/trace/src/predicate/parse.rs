@@ -23,7 +23,7 @@ use switchyard_base::hint::{hint, short};
 /// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
 
-const NUMBERS: [&str; 11] =
+/*>>NUMBER_WORDS*/ const NUMBERS: [&str; 11] =
     ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
 type ParseResult<T> = Result<T, ParseError>;
@@ -138,7 +138,7 @@ impl Parser {
             // A bare number means "at least".
             self.number().map(|number| (operator.unwrap_or(Comparison::AtLeast), number))
         };
-        let (Some((operator, number)), Some(kind)) = (count, self.node_count()) else {
+        let (Some((operator, number)), Some(node_count)) = (count, self.node_count()) else {
             if operator.is_some()
                 || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no"))
             {
@@ -147,7 +147,7 @@ impl Parser {
             self.next = start;
             return Ok(None);
         };
-        Ok(Some(Condition::Compare(kind, operator, Quantity::Number(number))))
+        Ok(Some(Condition::Compare(node_count, operator, Quantity::Number(number))))
     }
 
     fn state_or_comparison(&mut self) -> ParseResult<Condition> {
@@ -205,8 +205,8 @@ impl Parser {
             }
             self.next = start;
         }
-        if let Some(kind) = self.node_count() {
-            return Ok(kind);
+        if let Some(node_count) = self.node_count() {
+            return Ok(node_count);
         }
         if self.take("time") {
             Ok(Quantity::Time)

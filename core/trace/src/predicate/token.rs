@@ -50,7 +50,7 @@ pub(super) const UNITS: [(&str, f64); 8] = [
     ("%", 0.01),
 ];
 
-pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
+/*>>tokenize*/ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
     let chars: Vec<char> = text.chars().collect();
     let mut tokens = Vec::new();
     let mut index = 0;
@@ -70,7 +70,7 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
     Ok(tokens)
 }
 
-fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
+/*>>read_token*/ fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     let first = rest[0];
     if first == '"' || first == '\'' {
         let Some(end) = rest[1..].iter().position(|c| *c == first) else {
@@ -103,7 +103,7 @@ fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     }
 }
 
-fn number(word: &str) -> Option<f64> {
+/*>>parse_number*/ fn number(word: &str) -> Option<f64> {
     let end = word.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
     let (digits, unit) = word.split_at(end);
     if digits.bytes().any(|byte| !(byte.is_ascii_digit() || byte == b'.' || byte == b'-')) {
@@ -111,7 +111,7 @@ fn number(word: &str) -> Option<f64> {
     }
     let scale = match unit {
         "" => 1.0,
-        unit => UNITS.iter().find(|(name, _)| *name == unit)?.1,
+        unit => UNITS.iter().find(|(name, _)| *name == unit).map(|(_, scale)| *scale)?,
     };
     digits.parse().ok().filter(|value: &f64| value.is_finite()).map(|value| value * scale)
 }

@@ -24,8 +24,8 @@ impl EventKind {
         }
     }
 
-    /// Returns the inner `Incident` of a resilience event, or `None` for any other event.
-    pub fn incident(&self) -> Option<Incident> {
+    /// Returns the details of a resilience event, or `None` for any other event.
+    /*>>resilience_event*/ pub fn incident(&self) -> Option<Incident> {
         if let Self::Resilience(incident) = self { Some(**incident) } else { None }
     }
 

@@ -9,7 +9,7 @@ use switchyard_base::ids::{NodeId, ServiceId, TaskId};
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
 #[allow(missing_docs)]
-pub enum Adjustment {
+/*>>ScalingEvent*/ pub enum Adjustment {
     /// A horizontal autoscaler changes the number of containers, or begins to hold a recommendation
     /// back. `load` is the metric in percent of its target.
     ReplicasDecided {
@@ -72,7 +72,7 @@ pub enum ScaleLimit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum Retirement {
+/*>>RetirementReason*/ pub enum Retirement {
     /// The node's workload fits on other nodes.
     Unneeded,
     /// A cheaper node has joined.

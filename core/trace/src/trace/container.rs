@@ -6,7 +6,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum Exit {
+/*>>ExitReason*/ pub enum Exit {
     /// The container finished its work.
     Completed,
     /// The container failed.
@@ -52,7 +52,7 @@ impl StopReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum Displaced {
+/*>>DisplacementReason*/ pub enum Displaced {
     /// The node is believed to be down.
     NodeLost,
     /// The node was taken out of service.

@@ -61,7 +61,7 @@ impl DiskEvent {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-pub enum Checksums {
+/*>>ChecksumPolicy*/ pub enum Checksums {
     /// No checksums: the node uses the corrupted entry without noticing.
     #[default]
     None,

@@ -14,7 +14,8 @@ pub struct Fingerprint(u64);
 
 impl Default for Fingerprint {
     fn default() -> Self {
-        Self(0x5377_6974_6368_7964)
+        // The ASCII codes of "Switchyd".
+Self(0x5377_6974_6368_7964)
     }
 }
 
@@ -50,6 +51,7 @@ impl Hasher for Fingerprint {
 
     #[inline]
     fn write_u64(&mut self, word: u64) {
+        // The multiplier is 2^64 divided by the golden ratio.
         let mixed = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         self.0 = mixed ^ (mixed >> 29);
     }
@@ -93,7 +95,7 @@ impl Hasher for Fingerprint {
 impl Fingerprint {
     /// Adds `event` and the candidates of its decision to the hash.
     #[inline]
-    pub fn take(&mut self, event: &Event, candidates: &[Candidate]) {
+    /*>>add_event*/ pub fn take(&mut self, event: &Event, candidates: &[Candidate]) {
         event.hash(self);
         for candidate in candidates {
             candidate.hash(self);
@@ -102,21 +104,21 @@ impl Fingerprint {
 
     /// Returns a sink that hashes each event and then passes it to `sink`. Unlike a pair of sinks,
     /// it does not clone the event.
-    pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
-        Fingerprinted(self, sink)
+    /*>>wrap_sink*/ pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
+        Fingerprinted { fingerprint: self, sink }
     }
 }
 
-struct Fingerprinted<'a, 'b, S>(&'a mut Fingerprint, &'b mut S);
+struct Fingerprinted<'a, 'b, S>{ fingerprint: &'a mut Fingerprint, sink: &'b mut S }
 
 impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.0.take(&event, candidates);
-        self.1.emit(event, candidates);
+        self.fingerprint.take(&event, candidates);
+        self.sink.emit(event, candidates);
     }
 
     fn as_any_sink(&mut self) -> AnySink<'_> {
-        if S::ON { AnySink::new(self) } else { AnySink::hashing(self.0) }
+        if S::ON { AnySink::new(self) } else { AnySink::hashing(self.fingerprint) }
     }
 }
 

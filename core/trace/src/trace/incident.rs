@@ -14,7 +14,7 @@ use switchyard_policies::heal::Remedy;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "event", rename_all = "snake_case")]
 #[allow(missing_docs)]
-pub enum Incident {
+/*>>ResilienceEvent*/ pub enum Incident {
     /// A client has a new request. Each attempt at it is a task.
     RequestStarted { request: RequestId, client: u32 },
     /// A guard policy holds the request back at its client.
@@ -69,7 +69,7 @@ pub enum Incident {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ReconfiguredPart"))]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs)]
-pub enum Part {
+/*>>ReconfiguredPart*/ pub enum Part {
     Client,
     Retry,
     Guard,

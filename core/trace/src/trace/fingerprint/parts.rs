@@ -1,10 +1,7 @@
 //! Hashes an event from its parts (header, kind and candidates), inlined at the point where the
 //! event is emitted.
 //!
-//! The kind is a compile-time constant there, so only the hashing remains: no event is built,
-//! matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline.
-//! [`Fingerprint::take`] is the reference implementation. The golden fingerprint test keeps both in
-//! agreement: it uses these functions natively, and `take` in wasm.
+//! The kind is a compile-time constant there, so only the hashing remains: no event is built, matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline. [`Fingerprint::add_event`] is the reference implementation. The golden fingerprint test keeps both in agreement: it uses these functions natively, and `add_event` in wasm.
 
 use super::Fingerprint;
 use crate::trace::{Candidate, EventKind, MessageKind, Site};
@@ -28,7 +25,7 @@ macro_rules! fold {
 impl Fingerprint {
     /// Hashes the fields of an event that precede its kind.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn hash_head(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
+    /*>>hash_header*/ pub fn hash_head(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
         fold!(self: seq, at);
         self.hash_site(site);
         fold!(self: cause);
