@@ -64,7 +64,7 @@ impl<F: Fn(usize) -> String> Read for GeneratedFile<F> {
 
 /// Imports and runs a generated file of `lines` lines, and returns the peak memory use in bytes per
 /// task.
-fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
+/*>>peak_bytes_per_task*/ fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
     let _guard = TEST_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
     let before = CURRENT_BYTES.load(Relaxed);
     PEAK_BYTES.store(before, Relaxed);
@@ -81,7 +81,7 @@ fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
 
 /// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory
 /// per task.
-const MILLION: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
+/*>>LARGE_TASK_COUNT*/ const MILLION: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
 
 #[test]
 fn a_million_jobs_take_memory_in_proportion() {
@@ -89,6 +89,7 @@ fn a_million_jobs_take_memory_in_proportion() {
         0 => "; MaxProcs: 256\n".to_owned(),
         _ => {
             let submit = id * 20;
+            // Multiplying by a prime scatters the run times.
             let run = id * 7_919 % 900;
             let processors = 1 << (id % 7);
             format!(

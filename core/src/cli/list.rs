@@ -125,10 +125,10 @@ pub fn list(options: &Options) -> Result<ExitCode> {
 }
 
 /// Formats `items` as text. Groups appear in the order of their first items.
-fn text(mut items: Vec<Item>) -> String {
+/*>>format_items*/ fn text(mut items: Vec<Item>) -> String {
     let groups: Vec<_> = items.iter().map(|item| item.group).collect();
     items.sort_by_key(|item| groups.iter().position(|group| *group == item.group));
-    let group = |items: &[Item]| {
+    let format_group = |items: &[Item]| {
         let width = items.iter().map(|item| item.key.len()).max().unwrap_or_default();
         let (mut text, indent) = match items[0].group {
             "" => (String::new(), ""),
@@ -142,7 +142,7 @@ fn text(mut items: Vec<Item>) -> String {
         }
         text
     };
-    items.chunk_by(|a, b| a.group == b.group).map(group).collect::<Vec<_>>().join("\n")
+    items.chunk_by(|a, b| a.group == b.group).map(format_group).collect::<Vec<_>>().join("\n")
 }
 
 impl Item {
@@ -216,11 +216,11 @@ fn policies<F: Family>() -> Vec<Item> {
     F::TABLE.iter().map(item).chain(scripted).collect()
 }
 
-fn describe(param: &Param) -> String {
+/*>>describe_param*/ fn describe(param: &Param) -> String {
     format!("{}: {} ({}; default {})", param.key, param.help, param.kind, param.kind.default_text())
 }
 
-fn param(param: &Param) -> Value {
+/*>>param_json*/ fn param(param: &Param) -> Value {
     json!({"key": param.key, "help": param.help, "values": param.kind.to_string(), "default": param.kind.default_text()})
 }
 
@@ -273,7 +273,7 @@ pub fn exercise_hint(word: &str) -> String {
 
 /// Returns the entry for a metric. The text shows its preferred name; the JSON has both the
 /// originally released `key` and the preferred `name`.
-fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
+/*>>metric_item*/ fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
     let name = plain_name(key);
     let alias = if name == key { String::new() } else { format!(", also {key}") };
     Item {
@@ -285,6 +285,6 @@ fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
 fn formats() -> Vec<Item> {
     FORMATS
         .iter()
-        .map(|(key, _, endings)| simple_item(key, &format!("*.{}", endings.join(", *."))))
+        .map(|(key, _, extensions)| simple_item(key, &format!("*.{}", extensions.join(", *."))))
         .collect()
 }

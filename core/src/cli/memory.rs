@@ -20,14 +20,14 @@ use switchyard::scenario::Scenario;
 
 const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
-pub const DEFAULT: Size = Size(2 * GB);
+/*>>DEFAULT_LIMIT*/ pub const DEFAULT: Size = Size(2 * GB);
 
 /// The allowance in bytes for each task listed in the input: enough for its copies when 6 settings
 /// are run side by side.
 const LISTED_TASK_BYTES: u64 = 8_000;
 /// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid
 /// contention.
-const BATCH: i64 = 1 << 16;
+/*>>BATCH_BYTES*/ const BATCH: i64 = 1 << 16;
 
 static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
@@ -45,7 +45,7 @@ thread_local! {
 
 /// An amount of memory, in bytes.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Size(pub u64);
+/*>>ByteSize*/ pub struct Size(pub u64);
 
 impl FromStr for Size {
     type Err = &'static str;
@@ -102,22 +102,21 @@ pub fn allow_extra_bytes(bytes: u64) {
     let _ = ALLOWANCE.fetch_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
 }
 
-/// Allows an extra eighth of the limit for each thread after the first. Must be called before
-/// [`allow_tasks`].
-pub fn allow_threads(threads: usize) {
+/// Allows an extra eighth of the limit for each thread after the first. Must be called before [`raise_limit_for_tasks`].
+/*>>raise_limit_for_threads*/ pub fn allow_threads(threads: usize) {
     THREADS.store(threads as u64, Relaxed);
     allow_extra_bytes((limit().0 / 8).saturating_mul(threads.saturating_sub(1) as u64));
 }
 
 /// Allows extra memory for the tasks listed in `scenario`, once per thread.
-pub fn allow_tasks(scenario: &Scenario) {
+/*>>raise_limit_for_tasks*/ pub fn allow_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
     LISTED_TASKS.store(tasks as u64, Relaxed);
     allow_extra_bytes((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
 }
 
 /// Returns the number of tasks listed explicitly in the input.
-pub fn listed_tasks() -> u64 {
+/*>>listed_task_count*/ pub fn listed_tasks() -> u64 {
     LISTED_TASKS.load(Relaxed)
 }
 
@@ -154,7 +153,7 @@ unsafe impl GlobalAlloc for BoundedAllocator {
 }
 
 #[inline]
-fn count(bytes: i64) {
+/*>>count_bytes*/ fn count(bytes: i64) {
     let uncounted = UNCOUNTED.get().saturating_add(bytes);
     UNCOUNTED.set(uncounted);
     if !(-BATCH..BATCH).contains(&uncounted) {
@@ -163,7 +162,7 @@ fn count(bytes: i64) {
 }
 
 #[cold]
-fn publish() {
+/*>>flush_and_check_limit*/ fn publish() {
     let bytes = UNCOUNTED.take();
     let allocated = ALLOCATED.fetch_add(bytes, Relaxed).saturating_add(bytes).max(0) as u64;
     if bytes > 0 && allocated > limit().0.saturating_add(ALLOWANCE.load(Relaxed)) {
@@ -194,7 +193,7 @@ fn out_of_memory() {
     std::thread::sleep(Duration::from_secs(5));
 }
 
-const CAUSE: &str = " (as when tasks arrive faster than they end)";
+/*>>LIKELY_CAUSE*/ const CAUSE: &str = " (as when tasks arrive faster than they end)";
 
 /// Prints `message` as an error and exits with code 1. Returns only if the process is already
 /// exiting.
@@ -202,8 +201,8 @@ fn exit_with(message: fmt::Arguments) {
     if IS_EXITING.swap(true, Relaxed) {
         return;
     }
-    let progress_bar_erased = if io::stderr().is_terminal() { "\r\x1b[2K" } else { "" };
-    output::eprint_line(format_args!("{progress_bar_erased}error: {message}"));
+    let erase_progress_bar = if io::stderr().is_terminal() { "\r\x1b[2K" } else { "" };
+    output::eprint_line(format_args!("{erase_progress_bar}error: {message}"));
     output::remove_unfinished();
     std::process::exit(1);
 }

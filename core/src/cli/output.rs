@@ -44,8 +44,8 @@ pub fn eprint_line(line: impl Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
-/// Writes a note about an input to standard error.
-pub fn note(sentence: impl Display) {
+/// Writes `sentence` to standard error, prefixed with `note:`.
+/*>>print_note*/ pub fn note(sentence: impl Display) {
     eprint_line(format_args!("note: {sentence}"));
 }
 
@@ -129,14 +129,14 @@ fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
 
 /// Removes the temporary output file and kills child processes. Call it before exiting without
 /// running destructors.
-pub fn remove_unfinished() {
+/*>>clean_up_before_exit*/ pub fn remove_unfinished() {
     #[cfg(unix)]
     signal::kill_groups();
     replacement::remove_temporary();
 }
 
 /// Prints untrusted `text` to standard output, with its control characters escaped.
-pub fn print(text: &str) -> Result<()> {
+/*>>print_escaped*/ pub fn print(text: &str) -> Result<()> {
     write(None, &escape_controls(text))
 }
 
@@ -156,7 +156,7 @@ pub fn escape_controls(text: &str) -> String {
 
 /// Formats `header` and `rows` as a table in which each column is as wide as its widest cell, up to
 /// 200 characters.
-pub fn table<const N: usize>(header: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+/*>>format_table*/ pub fn table<const N: usize>(header: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
     align_columns(&rows, "  ", 200)
 }
@@ -178,7 +178,7 @@ pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> Strin
 
 /// Serialises `data` as JSON, also escaping the control characters from U+007F on. JSON allows
 /// those unescaped, but a terminal interprets them.
-pub fn json(data: &impl Serialize) -> Result<String> {
+/*>>to_escaped_json*/ pub fn json(data: &impl Serialize) -> Result<String> {
     Ok(escape_controls(&serde_json::to_string(data)?))
 }
 

@@ -48,7 +48,7 @@ impl<'a> Provenance<'a> {
 
     /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON.
     /// A column is used because CSV has no comments.
-    pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
+    /*>>wrap_csv_writer*/ pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
         let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
         Ok(CsvColumnWriter {
             out,
@@ -59,7 +59,7 @@ impl<'a> Provenance<'a> {
 
     /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line
     /// would be mistaken for an event.
-    pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
+    /*>>wrap_ndjson_writer*/ pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
         Ok(JsonFieldWriter { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
     }
 }

@@ -70,6 +70,8 @@ fn parse_loads(text: &str) -> Result<Loads, String> {
     }
 }
 
+/// The default number of seeds with `--load`.
+const DEFAULT_LOAD_SWEEP_SEEDS: u32 = 5;
 /// The number of steps in the progress bar.
 const PROGRESS_STEPS: u64 = 1_000;
 
@@ -157,7 +159,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         Some(Loads(loads)) => {
             drop(lanes);
             let sweep =
-                Sweep::from_config(config, &settings, loads.clone(), options.seeds.unwrap_or(5));
+                Sweep::from_config(config, &settings, loads.clone(), options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS));
             let sweep = sweep.with_context(name)?;
             let curves =
                 with_progress(|on_progress| sweep.finish(on_progress)).with_context(name)?;
@@ -190,7 +192,7 @@ fn with_progress<T>(
     result
 }
 
-fn print(
+/*>>write_json*/ fn print(
     out: &mut impl Write,
     mut value: serde_json::Value,
     notes: &[notes::LaneNote],

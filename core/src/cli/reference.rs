@@ -71,6 +71,7 @@ fn row(arg: &Arg) -> String {
 
 /// Converts a help text to Markdown and restores the full stop that clap removes.
 fn sentence(help: &str) -> String {
+    // After a split at backticks, the parts with odd indices are code spans.
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => part.replace('<', "&lt;").replace('*', "\\*"),
         _ => format!("`{part}`"),

@@ -283,7 +283,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     run.monitor.linger();
     if let Some(condition) = &run.stop_condition {
         let now = run.world.now();
-        let next = run.world.next_seq().0;
+        let next_seq = run.world.next_seq().0;
         if !run.stopped {
             output::eprint_line(format_args!(
                 "condition never met: {}, until {now}",
@@ -293,7 +293,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         output::eprint_line(format_args!(
             "stopped at {now}, after event #{}: {}",
-            next.saturating_sub(1),
+            next_seq.saturating_sub(1),
             condition.text()
         ));
         // Expectations apply to the end of a run, so they are not checked after an early stop.
@@ -307,6 +307,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
 }
 
 impl Options {
+    /// Returns whether the run neither is stored, nor serves metrics, nor has a stop condition.
     fn has_only_output(&self) -> bool {
         self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
     }
@@ -329,7 +330,7 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
     let parsed = Predicate::parse(text)
         .and_then(|condition| condition.check(&scenario.names()).map(|()| condition));
     parsed.map_err(|error| {
-        // Quote at most 120 characters around the error.
+        // Quote at most 120 characters, starting up to 60 before the error. `error.at` counts from 1.
         let before = (error.at - 1).min(60);
         let quoted: String = text.chars().skip(error.at - 1 - before).take(120).collect();
         let underline = format!("{}{}", " ".repeat(before), "^".repeat(error.length.clamp(1, 60)));
@@ -341,11 +342,11 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
 /// unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text
 /// summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
-    let mut violations = report
+    let mut violation_expectations = report
         .claims
         .iter()
         .filter(|expectation| released_name(&expectation.name) == "control.broken");
-    let is_expected = violations.any(|expectation| expectation.bounds.min > Some(0.0));
+    let is_expected = violation_expectations.any(|expectation| expectation.bounds.min > Some(0.0));
     let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
         for expectation in report.claims.iter().filter(|expectation| !expectation.is_met()) {

@@ -9,7 +9,7 @@ use switchyard::script::{PrintedLine, Role, Script, sliders};
 use switchyard::world::World;
 
 /// The number of steps between checks of whether the script output has reached its limit.
-const STEPS: u64 = 20_000;
+/*>>STEPS_PER_CHECK*/ const STEPS: u64 = 20_000;
 
 /// A script file that replaces a policy.
 #[derive(Clone)]
@@ -19,7 +19,7 @@ pub struct ScriptFile {
     pub name: String,
     pub policy_path: String,
     /// The policy as JSON, to be assigned to `policy_path`.
-    pub policy: String,
+    /*>>policy_json*/ pub policy: String,
 }
 
 impl ScriptFile {
@@ -70,7 +70,7 @@ impl ScriptFile {
 
     /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which
     /// apply only to its original policies.
-    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+    /*>>overrides*/ pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         [(&*self.policy_path, &*self.policy), ("expect", "{}")]
             .into_iter()
             .chain(self.required_override())
@@ -91,7 +91,7 @@ pub fn inline_script_files(
 }
 
 /// Returns a note for each `--script` file that none of the `scenarios` uses.
-pub fn unused_notes<'a>(
+/*>>unused_script_notes*/ pub fn unused_notes<'a>(
     files: &[ScriptFile],
     scenarios: impl Iterator<Item = &'a Scenario> + Clone,
 ) -> Vec<String> {
@@ -142,7 +142,7 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
 
 /// Returns a note that script output is suppressed, if any scenario may print. Used by commands
 /// with too many runs to show it.
-pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
+/*>>suppressed_output_note*/ pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
     scenarios
         .any(may_print)
         .then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())

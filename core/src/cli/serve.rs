@@ -1,6 +1,4 @@
-//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file,
-//! link or built-in scenario in it. The server writes nothing, and exposes only the site's files
-//! and those of the [`subject`].
+//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file, link or built-in scenario in it. The server writes nothing, and exposes only the site's files and those of the item that it opens.
 
 mod subject;
 mod files;
@@ -43,14 +41,14 @@ pub struct Options {
 
 /// Serves the site until the process is terminated. Returns only on a startup error.
 pub fn serve(options: &Options) -> Result<ExitCode> {
-    let subject =
+    let item =
         options.file.as_deref().map_or(Ok(Subject::Page(String::new())), Subject::named)?;
     let site = find_site(options.site.clone())?;
     let listener =
         options.port.map_or_else(|| listen(DEFAULT_PORT).or_else(|_| listen(0)), listen)?;
-    let page = subject.page().to_owned();
+    let page = item.page().to_owned();
     let server = Server::start(listener, move |target| {
-        subject.reply(target.path).unwrap_or_else(|| uncached_site_file(&site, target))
+        item.reply(target.path).unwrap_or_else(|| uncached_site_file(&site, target))
     })?;
     let address = format!("http://127.0.0.1:{}/{page}", server.port());
     output::print(&format!("{address}\n"))?;
@@ -87,7 +85,7 @@ fn find_site(explicit_folder: Option<PathBuf>) -> Result<PathBuf> {
 }
 
 /// Returns advice on where to get the site. URLs are included only if they were set at build time.
-fn advice() -> String {
+/*>>missing_site_advice*/ fn advice() -> String {
     let setting = |value: Option<&'static str>| value.filter(|address| !address.is_empty());
     let lines = [
         Some("The archive and the wheel of a release include the site.".to_owned()),

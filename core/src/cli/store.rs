@@ -22,7 +22,7 @@ use switchyard::export::database::{APPLICATION, MIGRATIONS, Table};
 const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Opens a database for writing, creating it if necessary.
-pub fn create(file: &Path) -> Result<Connection> {
+/*>>open_or_create*/ pub fn create(file: &Path) -> Result<Connection> {
     guard::protect(file, Role::Database);
     let try_open = || -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;
@@ -110,7 +110,7 @@ fn enable_wal(db: &Connection) -> Result<()> {
 }
 
 /// Returns the schema version of the database, or 0 if it is empty.
-fn version(db: &Connection, migrations: &[&str]) -> Result<usize> {
+/*>>schema_version*/ fn version(db: &Connection, migrations: &[&str]) -> Result<usize> {
     let header = "SELECT *, (SELECT count(*) FROM sqlite_schema) FROM pragma_application_id, pragma_user_version";
     let (application, version, tables): (i32, i32, i64) =
         db.query_row(header, [], |row| row.try_into())?;
@@ -147,7 +147,7 @@ fn migrate(db: &mut Connection, migrations: &[&str]) -> Result<()> {
     Ok(transaction.commit()?)
 }
 
-fn header(version: usize) -> String {
+/*>>header_pragmas*/ fn header(version: usize) -> String {
     format!("PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {version}")
 }
 

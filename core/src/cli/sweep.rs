@@ -205,7 +205,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
 }
 
 impl Options {
-    fn database(&self) -> PathBuf {
+    /*>>database_path*/ fn database(&self) -> PathBuf {
         let extension = self.part.map_or_else(
             || "db".to_owned(),
             |Part { number, part_count }| format!("{number}-of-{part_count}.db"),

@@ -34,12 +34,12 @@ use switchyard::lab::workbench::{Script, Test, Verdict, shrink};
 use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
 
-/// Maelstrom's exit codes.
-const VALID: u8 = 0;
-const INVALID: u8 = 1;
-const UNKNOWN: u8 = 2;
-pub const USAGE: u8 = 254;
-const CRASH: u8 = 255;
+// Maelstrom's exit codes.
+/*>>EXIT_VALID*/ const VALID: u8 = 0;
+/*>>EXIT_INVALID*/ const INVALID: u8 = 1;
+/*>>EXIT_UNKNOWN*/ const UNKNOWN: u8 = 2;
+/*>>EXIT_USAGE*/ pub const USAGE: u8 = 254;
+/*>>EXIT_CRASH*/ const CRASH: u8 = 255;
 
 pub fn test(options: &Options) -> ExitCode {
     let code = match plan(options) {
@@ -57,7 +57,7 @@ pub fn test(options: &Options) -> ExitCode {
 /// Returns the tests to run and the `--replay` script, if any. A script brings its own faults, so
 /// only one of a challenge's tests is kept: the last if the script has faults, and otherwise the
 /// first, which has the thresholds.
-fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
+/*>>select_tests*/ fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };
     let script = Script::parse(&input::text(file)?, &tests[0])
@@ -170,8 +170,7 @@ impl Session<'_> {
         self.conclude(&outcome, &stopwatch, folder)
     }
 
-    /// Tries up to `count` seeds and shrinks the first invalid run. If none is invalid, the last
-    /// run is saved.
+    /// Tries up to `count` seeds, stopping at a crash or at the first invalid run, which is shrunk if it is repeatable. If none is invalid, the last run is saved.
     fn search_seeds(&mut self, test: &Test, count: u64, folder: &RunFolder) -> Result<u8> {
         let stopwatch = Stopwatch::start();
         let mut tried = 0;
@@ -213,7 +212,7 @@ impl Session<'_> {
         self.conclude(&outcome, &stopwatch, folder)
     }
 
-    fn play(
+    /*>>run_script*/ fn play(
         &mut self,
         run: (&Test, &Script),
         folder: &RunFolder,
@@ -229,7 +228,7 @@ impl Session<'_> {
     }
 
     /// Prints the verdict, saves the run's files and returns the exit code.
-    fn conclude(
+    /*>>report_and_save*/ fn conclude(
         &mut self,
         outcome: &ProcessRun,
         stopwatch: &Stopwatch,
@@ -272,8 +271,8 @@ impl Session<'_> {
         report["hints"] = json!(verdict.hints);
         report["facts"] = json!(verdict.facts);
         self.reports.push(report);
-        let differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
-        let lines = match (differ, self.rules) {
+        let verdicts_differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
+        let lines = match (verdicts_differ, self.rules) {
             (true, Rules::Strict) => {
                 vec![strict, format!("By Maelstrom's rules, {}", uncapitalised(&lenient))]
             }
@@ -285,7 +284,7 @@ impl Session<'_> {
                 .concat()
                 .join("\n"),
         )?;
-        let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
+        let reason = verdict.reason(if verdicts_differ { Rules::Strict } else { self.rules });
         folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
         Ok(match holds(self.rules) {
             Holds::Yes => VALID,

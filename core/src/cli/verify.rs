@@ -119,7 +119,7 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     Ok(assignment)
 }
 
-/// Grades the run of a link, and gives the completion code if it solves the exercise.
+/// Grades the run of a link. The report has the completion code if the run solves the exercise with the exercise's default seed.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let candidate =
@@ -152,7 +152,7 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
 }
 
 /// Returns each goal of `exercise` with its result.
-fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
+/*>>goal_results*/ fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     let mut goals = Vec::new();
     let mut add = |kind, condition: &str, met, result| {
         goals.push(GoalResult { kind, condition: condition.to_owned(), met, result });
@@ -202,7 +202,7 @@ impl Report {
 
 /// Converts the rejection of a code for the exercise `expected` into an error. `Refused::Unknown`
 /// here means that the code is for a different exercise.
-pub(super) fn explain(rejection: Refused, expected: &str) -> Error {
+/*>>rejection_error*/ pub(super) fn explain(rejection: Refused, expected: &str) -> Error {
     match rejection {
         Refused::Unknown(name) => anyhow!("the code is for {name}, not for {expected}"),
         other => other.into(),

@@ -1,4 +1,4 @@
-//! The wall clock. It is used to pace output and serving, and never influences a simulation.
+//! The wall clock, for pacing, time limits, timestamps and nodes that run in real time. It never influences a run in simulated time.
 
 #![allow(clippy::disallowed_types)]
 

@@ -70,20 +70,20 @@ fn parse_interval(text: &str) -> Result<Duration, String> {
 impl Options {
     /// Returns the Unix time in microseconds at which exported traces start, for a run that ends at
     /// `end`.
-    pub fn epoch(&self, end: Time) -> u64 {
+    /*>>trace_start_micros*/ pub fn epoch(&self, end: Time) -> u64 {
         self.epoch_before(wall_clock::seconds_since_1970(), end)
     }
 
     /// Returns the Unix time in microseconds at which backfilled metrics start, for a run that ends
     /// at `end`.
-    pub fn backfill_epoch(&self, end: Time) -> u64 {
+    /*>>backfill_start_micros*/ pub fn backfill_epoch(&self, end: Time) -> u64 {
         self.epoch_before(
             wall_clock::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS),
             end,
         )
     }
 
-    fn epoch_before(&self, seconds_since_1970: u64, end: Time) -> u64 {
+    /*>>start_micros_ending_at*/ fn epoch_before(&self, seconds_since_1970: u64, end: Time) -> u64 {
         1_000_000
             * self.start.unwrap_or(seconds_since_1970.saturating_sub(end.0.div_ceil(1_000_000)))
     }
@@ -116,9 +116,8 @@ impl Monitor {
         self.history = Some(MetricsHistory::new(options.every));
     }
 
-    /// Returns the simulated time of the next sample. If metrics are served live, first waits until
-    /// real time has caught up with it.
-    pub fn next_sample(&self) -> Option<Time> {
+    /// Returns the simulated time of the next sample, or `None` if nothing is sampled. If metrics are served live, first waits until real time has caught up with it.
+    /*>>wait_for_next_sample*/ pub fn next_sample(&self) -> Option<Time> {
         let due = self
             .history
             .iter()
@@ -152,6 +151,7 @@ impl Monitor {
         self.history.as_ref().map_or(Ok(()), |history| history.write(&self.info_labels, epoch, out))
     }
 
+    /// Blocks for the `--linger` time, so that the final values can still be scraped.
     pub fn linger(&self) {
         self.live.iter().for_each(MetricsServer::linger);
     }

@@ -13,7 +13,7 @@ use switchyard::session::Session;
 
 /// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs
 /// 4-5, does I/O until 9, and runs 10-11. Without context switches, P2 would run 3-4 and 8-9.
-const EXAM: &str = "version: 1
+/*>>IO_BURST_SCENARIO*/ const EXAM: &str = "version: 1
 context_switch: 1s
 nodes: [{}]
 workload:
@@ -115,7 +115,8 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
         .into_iter()
         .flat_map(|at| ["crash", "pause", "remove_node"].map(|fault| (at, fault)))
     {
-        assert_eq!(run_to_end(&format!("{{at: {at}s, {fault}: w1}}")).0, 3, "{fault} at {at}");
+        let (completed, _) = run_to_end(&format!("{{at: {at}s, {fault}: w1}}"));
+assert_eq!(completed, 3, "{fault} at {at}");
     }
     let binding_error =
         RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();

@@ -47,7 +47,7 @@ fn erlang_c_wait(servers: u32, load: f64) -> f64 {
     }
 }
 
-fn search(text: &str, start: u32, metric: &str) -> Findings {
+/*>>search_min_servers*/ fn search(text: &str, start: u32, metric: &str) -> Findings {
     search_concurrently(text, start, metric, 1)
 }
 
@@ -68,9 +68,9 @@ fn search_concurrently(text: &str, start: u32, metric: &str, concurrency: usize)
     search.findings()
 }
 
-fn pool(load: f64, wait: f64) -> String {
+/*>>pool_scenario*/ fn pool(load: f64, max_wait: f64) -> String {
     format!(
-        "{{version: 1, seed: 1, warm_up: 20s, nodes: [{{}}], policies: {{binding: late}}, expect: {{all.wait.mean: {{max: {wait}}}}},
+        "{{version: 1, seed: 1, warm_up: 20s, nodes: [{{}}], policies: {{binding: late}}, expect: {{all.wait.mean: {{max: {max_wait}}}}},
           workload: [{{arrivals: {{poisson: {{rate: {load}}}}}, service: {{exponential: {{mean: 1s}}}}, limit: 2500}}]}}"
     )
 }
@@ -137,9 +137,9 @@ fn a_jackson_network_has_the_means_of_its_stations() {
         {class: a, nodes: [a], arrivals: {poisson: {rate: 10}}, service: {exponential: {mean: 120ms}}, calls: [b, {class: c, probability: 0.3}]},
         {class: b, nodes: [b], service: {exponential: {mean: 50ms}}},
         {class: c, nodes: [c], service: {exponential: {mean: 200ms}}}]}";
-    let station =
+    let station_turnaround =
         |servers, rate: f64, mean: f64| mean * (1.0 + erlang_c_wait(servers, rate * mean));
-    let [a, b, c] = [station(2, 10.0, 0.12), station(1, 10.0, 0.05), station(1, 3.0, 0.2)];
+    let [a, b, c] = [station_turnaround(2, 10.0, 0.12), station_turnaround(1, 10.0, 0.05), station_turnaround(1, 3.0, 0.2)];
     let names = [
         "classes.a.turnaround.mean",
         "classes.b.turnaround.mean",

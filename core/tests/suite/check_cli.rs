@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
+/*>>STALE_READ_HISTORY*/ const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
 
 /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard output
 /// and standard error.
-pub fn call(args: &str, stdin: &str) -> (i32, String, String) {
+/*>>run_with_stdin*/ pub fn call(args: &str, stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command
         .args(args.split(' '))

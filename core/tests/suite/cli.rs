@@ -13,7 +13,7 @@ use switchyard::scenario::Input;
 use switchyard::session::Session;
 
 /// Runs `switchyard` with `args`, writing `stdin` to its standard input.
-fn call(args: &[&str], stdin: &[u8]) -> Output {
+/*>>run_cli*/ fn call(args: &[&str], stdin: &[u8]) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(args)
         .stdin(Stdio::piped())
@@ -51,7 +51,7 @@ fn run_err(args: &[&str], stdin: &[u8], code: i32) -> String {
 }
 
 /// A temporary file that is deleted on drop.
-struct Temporary(PathBuf);
+/*>>TempFile*/ struct Temporary(PathBuf);
 
 impl Temporary {
     fn new(name: &str, content: &[u8]) -> Self {
@@ -71,7 +71,7 @@ impl Drop for Temporary {
     }
 }
 
-const SMALL: &str =
+/*>>SMALL_SCENARIO*/ const SMALL: &str =
     "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{tasks: [{work: 2s}, {work: 3s}]}]\n";
 
 #[test]
@@ -358,6 +358,7 @@ fn invalid_input_is_rejected_with_its_location() {
         error_for("binary.yaml", b"\x7fELF\x00\x01")
             .starts_with("line 1, column 1: a text was expected")
     );
+    // One byte more than the 10 MB limit, of printable characters from a multiplicative hash.
     let garbage: Vec<u8> =
         (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
     let file = Temporary::new("garbage", &garbage);
@@ -667,7 +668,7 @@ fn load_sweep_names_no_winner_without_a_significant_difference() {
 
 /// A scenario for comparing one double-speed server with two servers. The fast server wins at low
 /// load; two servers win when short tasks would wait behind long ones.
-const FAST_OR_TWO: &str = "version: 1
+/*>>VARIABLE_WORK_SCENARIO*/ const FAST_OR_TWO: &str = "version: 1
 nodes: [{}]
 policies: {binding: late}
 workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95, mean1: 500ms, mean2: 10500ms}}, limit: 1500}]

@@ -89,7 +89,8 @@ fn unchecked_constraint_prevents_a_positive_answer() {
 fn an_anonymous_dump_is_read_again() {
     let (_, dump, _) = run_cluster(&["example", "anonymize"], "");
     assert!(!dump.contains("checkout"));
-    assert!(run_cluster(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));
+    let (_, summary, _) = run_cluster(&["-"], &dump);
+assert!(summary.starts_with("12 nodes with 47 pods; 2 pending"));
 }
 
 #[test]
@@ -97,5 +98,6 @@ fn control_characters_in_names_do_not_reach_the_terminal() {
     let (code, out, error) = run_cluster(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
     assert!(code == 1, "{error:?}");
     assert!(!(out + &error).contains('\u{1b}'), "{error:?}");
-    assert!(run_cluster(&["-"], &NODE.replace("n1", "\"n\\e\"")).1.contains("n\u{fffd}"));
+    let (_, summary, _) = run_cluster(&["-"], &NODE.replace("n1", "\"n\\e\""));
+assert!(summary.contains("n\u{fffd}"));
 }

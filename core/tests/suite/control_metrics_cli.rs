@@ -14,7 +14,7 @@ const ONE_FAILOVER: &str = "{at: 1s, crash: n1}, {at: 1.5s, timeout: n2}";
 
 /// Returns a Raft scenario in which n1 leads first, and only the script starts elections. A
 /// candidate serves after 40 ms: one round trip for the votes, and one for its first entry.
-fn raft(steps: &str) -> String {
+/*>>raft_scenario*/ fn raft(steps: &str) -> String {
     format!(
         "version: 1
 until: 4s
@@ -123,7 +123,7 @@ fn an_expectation_on_the_failover_time_fails_without_a_failover() {
     let folder =
         folder_with("no-failover", &(raft("") + "expect: {control.failover.max: {max: 1s}}"));
     assert_has_line(
-        &folder.call("run raft.yaml").1,
+        &folder.stdout("run raft.yaml"),
         "✗ max failover time: no value, expected at most 1 s",
     );
 }

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::fs;
 use switchyard::exercise::puzzle;
 
-fn folder(name: &str) -> Folder {
+/*>>folder_with_inputs*/ fn folder(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("jobs.csv", "name,arrival,length\nA,0,3\nB,1,2\n");
     folder.write("history.csv", "client,operation,key,value,called,answered\nA,write,x,1,0,10\n");
@@ -58,8 +58,9 @@ fn two_spellings_give_the_same_output() {
         ("merge {}", "plan.*.db --into a.db", "plan.1-of-2.db plan.2-of-2.db --into b.db"),
     ] {
         let [first, second] = [first, second].map(|args| folder.call(&call.replace("{}", args)));
-        assert!([0, 3].contains(&first.0), "{call}: {first:?}\n{second:?}");
-        assert!(!first.1.is_empty(), "{call}: {first:?}\n{second:?}");
+        let (exit_code, stdout, _) = &first;
+assert!([0, 3].contains(exit_code), "{call}: {first:?}\n{second:?}");
+        assert!(!stdout.is_empty(), "{call}: {first:?}\n{second:?}");
         assert!(first == second, "{call}: {first:?}\n{second:?}");
     }
 }
@@ -106,7 +107,7 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
 #[test]
 fn grades_and_codes_are_printed_as_json() {
     let folder = folder("json");
-    let print = |args: &str| serde_json::from_str::<Value>(&folder.call(args).1).unwrap();
+    let print = |args: &str| serde_json::from_str::<Value>(&folder.stdout(args)).unwrap();
     let graded = print("grade clocks in[1]/* missing.txt --json");
     let scores: Vec<_> = graded["submissions"]
         .as_array()
@@ -157,7 +158,7 @@ fn an_error_names_the_remedy() {
     }
 }
 
-/// Runs a command on a pseudo-terminal, enters `typed`, and returns everything that is displayed.
+/// Runs a command whose standard input and standard error are a pseudo-terminal, and enters `typed`. Returns the standard output followed by the terminal's text.
 #[cfg(unix)]
 fn on_terminal(folder: &Folder, args: &str, typed: &str) -> String {
     const PROGRAM: &str = "import os, pty, subprocess, sys
@@ -184,7 +185,7 @@ fn command_announces_terminal_input_and_stops_at_the_first_ctrl_d() {
             "{call}"
         );
     }
-    assert!(!folder.call("solve").2.contains("Ctrl-D"));
+    assert!(!folder.stderr("solve").contains("Ctrl-D"));
 }
 
 #[cfg(unix)]

@@ -19,8 +19,8 @@ fn folder_with_database(name: &str) -> Folder {
     folder
 }
 
-/// Returns the number of rows, over all tables, in which `column` equals `number`.
-fn count(folder: &Folder, column: &str, number: u32) -> u32 {
+/// Returns the number of rows, over all tables and views, in which `column` equals `number`.
+/*>>count_rows*/ fn count(folder: &Folder, column: &str, number: u32) -> u32 {
     let tables = format!(
         "SELECT t.name FROM sqlite_schema t, pragma_table_info(t.name) c WHERE c.name = '{column}'"
     );
@@ -52,7 +52,7 @@ fn delete_removes_exactly_the_rows_of_its_run_or_sweep() {
     assert_eq!(counts(), [first, 0, 0]);
     folder.fails("show a.db 2 --delete", "a.db: there is no run 2");
     for args in ["--delete", "1 --sweep 1 --delete", "1 --delete --format json"] {
-        assert_eq!(folder.call(&format!("show a.db {args}")).0, 2, "{args}");
+        assert_eq!(folder.exit_code(&format!("show a.db {args}")), 2, "{args}");
     }
 }
 
@@ -60,7 +60,7 @@ fn delete_removes_exactly_the_rows_of_its_run_or_sweep() {
 fn nothing_inherits_the_rows_that_a_deletion_with_sql_has_left() {
     let folder = folder_with_database("orphans");
     execute_sql(&folder, "DELETE FROM runs WHERE run = 2; DELETE FROM sweeps");
-    assert!(folder.call("run convoy-fcfs --store a.db").2.contains("stored as run 3"));
+    assert!(folder.stderr("run convoy-fcfs --store a.db").contains("stored as run 3"));
     folder.write("plan.yaml", &PLAN.replace("fcfs, sjf", "sjf, fcfs"));
     assert_eq!(folder.ok("sweep plan.yaml --store a.db"), folder.ok("sweep plan.yaml"));
     folder.ok("show a.db 2 --delete");

@@ -15,7 +15,7 @@ use zip::write::{SimpleFileOptions, ZipWriter};
 const PASSING_SCRIPT: &[u8] = b"fn key(task, now) { task.remaining }\nfn preemptive() { true }";
 const FAILING_SCRIPT: &[u8] = b"fn key(task, now) { task.arrival }";
 
-pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
+/*>>zip_archive*/ pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in files {
         zip.start_file(*name, SimpleFileOptions::default()).unwrap();
@@ -41,6 +41,7 @@ pub fn workbook(sheets: &[(&str, Vec<Vec<&str>>)]) -> Vec<u8> {
             format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
         format!("<Relationship Id=\"r{id}\" Type=\"{kind}\" Target=\"{target}\"/>")
     };
+    // Excel's built-in number formats: general, date with time, time of day, and duration.
     let styles = [0, 22, 21, 46].map(|format| format!("<xf numFmtId=\"{format}\"/>")).concat();
     let mut parts = vec![(
         "xl/styles.xml".to_owned(),
@@ -78,7 +79,7 @@ pub fn csv_file(rows: &[Vec<&str>], delimiter: u8) -> Vec<u8> {
     writer.into_inner().unwrap()
 }
 
-pub fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
+/*>>folder_with_files*/ pub fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("downloads").join(name);
     let _ = fs::remove_dir_all(&folder);
     for (name, bytes) in files {
@@ -89,7 +90,7 @@ pub fn folder(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
 }
 
 /// Runs `switchyard` in `folder` and returns its standard output and standard error.
-pub fn call(folder: &Path, args: &str) -> [String; 2] {
+/*>>run_in_folder*/ pub fn call(folder: &Path, args: &str) -> [String; 2] {
     let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(args.split(' '))
         .current_dir(folder)
@@ -100,7 +101,7 @@ pub fn call(folder: &Path, args: &str) -> [String; 2] {
 
 /// Runs `switchyard grade`. Returns the given `columns` of each CSV row, joined by `|`, and the
 /// standard error.
-pub fn grades(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, String) {
+/*>>run_grade*/ pub fn grades(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, String) {
     let [csv, notes] = call(folder, &format!("grade {args} --seed 1000 --format csv"));
     let mut reader = csv::Reader::from_reader(csv.as_bytes());
     let header = reader.headers().unwrap().clone();
@@ -116,7 +117,7 @@ pub fn grades(folder: &Path, args: &str, columns: &[&str]) -> (Vec<String>, Stri
     )
 }
 
-pub fn code_for(student: &str) -> String {
+/*>>completion_code_for*/ pub fn code_for(student: &str) -> String {
     let inputs: Vec<Step> =
         from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
     Assignment::builtin("queues").unwrap().for_student(student).code(&inputs).unwrap()
@@ -234,6 +235,7 @@ fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
 fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
     let with_size = |size: u32| {
         let mut zip = zipped(&[("a.rhai", PASSING_SCRIPT)]);
+        // Bytes 24 to 27 of a central directory entry hold the uncompressed size.
         let entry = zip.windows(4).position(|magic| magic == b"PK\x01\x02").unwrap();
         zip[entry + 24..entry + 28].copy_from_slice(&size.to_le_bytes());
         zip

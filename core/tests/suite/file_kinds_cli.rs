@@ -23,7 +23,7 @@ struct Output {
 }
 
 /// Runs a command in a folder that has `content` as the file `input`, which is also standard input.
-fn call(test: &str, command: &str, content: &[u8]) -> Output {
+/*>>run_with_input*/ fn call(test: &str, command: &str, content: &[u8]) -> Output {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("file-kinds").join(test);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -47,7 +47,7 @@ fn call(test: &str, command: &str, content: &[u8]) -> Output {
 
 /// Returns the folder of example files from other programs. Each file name begins with the program
 /// that produced it.
-fn examples() -> PathBuf {
+/*>>foreign_examples_folder*/ fn examples() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("import/tests/foreign")
 }
 

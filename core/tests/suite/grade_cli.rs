@@ -18,7 +18,7 @@ const FCFS: &str = "fn key(task, now) { task.arrival }";
 const ENDLESS: &str = "fn key(task, now) {\n    loop {}\n}";
 
 /// Creates a folder that contains `files`, each a name and its content.
-fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+/*>>folder_with_files*/ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(name);
     fs::create_dir_all(&folder).unwrap();
     files.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
@@ -31,7 +31,7 @@ fn grade(folder: &Path, args: &[&str]) -> (i32, String) {
     switchyard(folder, "grade", args)
 }
 
-fn switchyard(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
+/*>>run_subcommand*/ fn switchyard(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     let output = command.arg(name).args(args).current_dir(folder).output().unwrap();
     (
@@ -48,12 +48,12 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     let files: Vec<_> = names
         .iter()
         .zip(kinds.iter().cycle())
-        .map(|(name, kind)| (name.as_str(), kind.0))
+        .map(|(name, (source, _))| (name.as_str(), *source))
         .collect();
     let args = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
     let folder = folder("hundred", &files);
     let (code, xml) =
-        grade(&folder, &args.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
+        grade(&folder, &args.chain(files.iter().map(|(name, _)| *name)).collect::<Vec<_>>());
     let document = roxmltree::Document::parse(&xml).unwrap();
     let root = document.root_element();
     assert_eq!(code, 3);

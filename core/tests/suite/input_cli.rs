@@ -14,7 +14,7 @@ fn deployment(name: &str, replicas: &str) -> String {
     )
 }
 
-fn application(name: &str) -> Folder {
+/*>>folder_with_manifests*/ fn application(name: &str) -> Folder {
     let folder = Folder::new(name);
     fs::create_dir_all(folder.0.join("app/jobs")).unwrap();
     folder.write(
@@ -83,8 +83,8 @@ fn error_location_is_the_same_for_one_file_and_for_several() {
     ] {
         folder.write("app/later.yaml", &text);
         let single_file_result = folder.call("run app/later.yaml");
-        assert!(
-            single_file_result.2.starts_with("error: app/later.yaml: line "),
+        let (_, _, stderr) = &single_file_result;
+assert!(stderr.starts_with("error: app/later.yaml: line "),
             "{single_file_result:?}"
         );
         assert_eq!(folder.call("run app"), single_file_result);
@@ -156,7 +156,7 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
         folder.ok(&format!("run {file} --max-memory 0.1G"));
     }
     folder.fails("import swf jobs.swf --max-memory 10MB", "more than 20000 lines");
-    assert_eq!(folder.call("run jobs.swf --max-memory 8").0, 2);
+    assert_eq!(folder.exit_code("run jobs.swf --max-memory 8"), 2);
 }
 
 #[test]

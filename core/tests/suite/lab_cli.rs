@@ -85,7 +85,8 @@ fn eventually_consistent_store_passes_and_reports_the_non_linearizable_operation
 #[test]
 fn a_ballot_is_written_as_round_and_node() {
     let text = "{version: 1, until: 100ms, control: multi_paxos, nodes: [], script: [{at: 10ms, timeout: n3}]}";
-    let trace = call("run - --format ndjson", text).1;
+    let (_, trace, _) = call("run - --format ndjson", text);
     assert!(trace.contains(r#""ballot":"1.3""#));
-    assert!(call("run -", text).1.contains(", ballot 1.3,"));
+    let (_, summary, _) = call("run -", text);
+assert!(summary.contains(", ballot 1.3,"));
 }

@@ -42,7 +42,7 @@ fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
 
 /// Returns the `switchyard` commands in `script` with `--help` appended, so that they are parsed
 /// but not executed. clap rejects an unknown flag or an invalid value before it reaches `--help`.
-fn parsed_only(script: &str) -> String {
+/*>>parse_only_script*/ fn parsed_only(script: &str) -> String {
     let script = script.replace("\\\n", " ");
     let calls = script.lines().filter(|line| line.starts_with("switchyard "));
     calls

@@ -41,7 +41,7 @@ fn folder_with_scenario(name: &str) -> Folder {
 }
 
 /// Sends an HTTP GET request and returns the response's head (status line and headers) and body.
-fn get(address: &str, path: &str) -> Option<(String, String)> {
+/*>>http_get*/ fn get(address: &str, path: &str) -> Option<(String, String)> {
     let mut stream = TcpStream::connect(address).ok()?;
     let mut response = String::new();
     stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes()).ok()?;
@@ -137,8 +137,8 @@ impl Prometheus {
         self.query(&format!("max_over_time(({query})[5m:{step}s])"))
     }
 
-    /// Asserts that a run of `alarms` fills every panel except those that ask for a control plane.
-    fn assert_shows_alarms(&self, panels: &[Value]) {
+    /// Asserts that a run of the built-in scenario `alarms` fills every panel except those that ask for a control plane.
+    /*>>assert_panels_have_data*/ fn assert_shows_alarms(&self, panels: &[Value]) {
         for panel in panels {
             let applies = !panel["fieldConfig"]["defaults"]["noValue"]
                 .as_str()
@@ -328,7 +328,7 @@ fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
         "--metrics 127.0.0.1:0 --speed NaN",
         "--every 1us",
     ] {
-        assert_eq!(folder.call(&format!("run watched.yaml {args}")).0, 2, "{args}");
+        assert_eq!(folder.exit_code(&format!("run watched.yaml {args}")), 2, "{args}");
     }
 }
 
@@ -403,6 +403,7 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     }
     let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
     let tasks = spans.iter().filter(|span| span["name"] == "task web").count();
+    // OTLP's status code 2 marks a failed span.
     let failed = spans
         .iter()
         .filter(|span| span["name"] == "request" && span["status"]["code"] == 2)

@@ -38,15 +38,15 @@ fn each_command_prints_a_note_once() {
             json!([lane, "policies.place", REASON])
         );
     }
-    assert!(folder.call("hunt s.yaml --seeds 1").2.contains(REASON));
-    assert!(folder.call("run s.yaml").1.contains("queue easy, nodes by backfilling, seed"));
+    assert!(folder.stderr("hunt s.yaml --seeds 1").contains(REASON));
+    assert!(folder.stdout("run s.yaml").contains("queue easy, nodes by backfilling, seed"));
 }
 
 #[test]
 fn json_has_the_notes_of_an_importer() {
     let folder = Folder::new("imported-notes");
     folder.write("jobs.csv", "name,arrival,burst,colour\na,0,1,red\n");
-    let report: Value = serde_json::from_str(&folder.call("run jobs.csv --format json").1).unwrap();
+    let report: Value = serde_json::from_str(&folder.stdout("run jobs.csv --format json")).unwrap();
     assert!(report["notes"].to_string().contains("colour"), "{}", report["notes"]);
 }
 
@@ -58,7 +58,7 @@ fn a_search_names_its_default_condition() {
         ("futures convoy-fcfs --samples 1", "looking for 'p99 above 2 s'"),
         ("hunt first-election --seeds 1", "looking for 'a property is violated'"),
     ] {
-        let stderr = folder.call(args).2;
+        let stderr = folder.stderr(args);
         assert!(stderr.contains(expected), "{args}: {stderr}");
     }
 }
@@ -72,5 +72,5 @@ fn a_step_that_cannot_be_taken_gets_a_note_and_a_random_fault_gets_none() {
         folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
     assert!(stderr.starts_with("note: script.1: was skipped at 2s, because w1 "), "{stderr}");
     assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["notes"][0]["path"], "script.1");
-    assert_eq!(folder.call("run s.yaml --set script=[]").2, "");
+    assert_eq!(folder.stderr("run s.yaml --set script=[]"), "");
 }

@@ -7,7 +7,7 @@ use std::path::Path;
 
 /// Returns the paths that the sources below `folder` embed with `static_text!`, each up to its
 /// first variable part.
-fn compiled_in(folder: &Path) -> Vec<String> {
+/*>>embedded_files*/ fn compiled_in(folder: &Path) -> Vec<String> {
     let embedded_paths = |path: &Path| {
         if path.is_dir() {
             compiled_in(path)

@@ -11,7 +11,7 @@ const RACE: &str = "race task.yaml --policy queue=fcfs,sjf --seeds 200 --percent
 const NAMES: [&str; 3] = ["median", "p99", "max"];
 
 /// Sweeps one random task, and returns the 100th, 198th and 200th smallest of its 200 makespans.
-fn sweep(folder: &Folder) -> [f64; 3] {
+/*>>sweep_percentiles*/ fn sweep(folder: &Folder) -> [f64; 3] {
     let source =
         "{arrivals: {poisson: {rate: 1}}, service: {uniform: {low: 1s, high: 9s}}, limit: 1}";
     folder.write("task.yaml", &format!("{{version: 1, nodes: [{{}}], workload: [{source}]}}"));

@@ -10,6 +10,7 @@ const LOAD: &str = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministi
 /// Runs a command whose standard output and standard error are closed pipes, and returns its exit
 /// code.
 fn run_with_closed_pipes(folder: &Folder, args: &str) -> Option<i32> {
+    // Keep only the pipe's writing end.
     let closed = || std::io::pipe().unwrap().1;
     let mut running =
         Running(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
@@ -58,7 +59,7 @@ fn a_closed_pipe_changes_no_exit_code() {
 }
 
 #[test]
-fn run_continues_after_a_closed_pipe_only_when_storing() {
+fn closed_pipe_stops_a_plain_run_but_not_a_stored_one() {
     let folder = Folder::new("unread");
     folder.write("load.yaml", LOAD);
     assert_eq!(

@@ -74,7 +74,7 @@ const fn table(
 struct Student {
     name: String,
     /// The number that the course system has for the student.
-    user: String,
+    /*>>user_number*/ user: String,
     true_id: String,
     written_id: String,
     attempts: Vec<String>,
@@ -111,7 +111,7 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
     }
 }
 
-fn check(students: &[Student], grade_rows: &[GradeRow], context: &str) {
+/*>>assert_grades_match*/ fn check(students: &[Student], grade_rows: &[GradeRow], context: &str) {
     assert!(grade_rows.len() >= students.len(), "a student has disappeared: {context}");
     // Later attempts that cannot be matched follow the students as rows of their own.
     for (index, grade_row) in grade_rows.iter().enumerate() {

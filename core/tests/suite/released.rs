@@ -49,7 +49,7 @@ fn read(path: &Path) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn json(path: &Path) -> Vec<Value> {
+/*>>read_json_array*/ fn json(path: &Path) -> Vec<Value> {
     serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
@@ -150,7 +150,7 @@ fn scratch_for(release: &Path) -> PathBuf {
 /// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE`
 /// is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later
 /// commands.
-fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
+/*>>collect_command_names*/ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
     let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else {
         panic!("{call}: expected a list")
     };
@@ -203,8 +203,8 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
     }
 }
 
-/// Runs the scenarios of a release, and the built-in ones that it names.
-fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
+/// Runs the scenarios of a release and the built-in ones that it lists, and adds the field names of their events and reports to `names`.
+/*>>collect_scenario_names*/ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
     let files = ["scenarios", "events"]
         .into_iter()
         .flat_map(|folder| fs::read_dir(release.join(folder)).expect("a folder"));
@@ -236,7 +236,7 @@ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
     }
 }
 
-fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
+/*>>collect_run_names*/ fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
     let scenario = &config.scenario;
     let mut world = World::from_config(config)
         .unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
@@ -248,12 +248,11 @@ fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
     paths("run", &serde_json::to_value(report).expect("a report is plain data"), names);
 }
 
-/// The type of an event: its kind, the kind of site where it happened, and the consensus protocol's
-/// reason, if any.
+/// The type of an event: its kind, the kind of site where it happened, and Raft's reason if it is a Raft decision.
 type EventType = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
 
 /// A sink that collects the field names of the first `SAMPLES` events of each type.
-struct Samples {
+/*>>EventNameSink*/ struct Samples {
     seen: Vec<(EventType, u32)>,
     names: BTreeSet<String>,
 }
@@ -272,7 +271,7 @@ impl Sink for Samples {
                     self.seen.len() - 1
                 },
             );
-        let seen = &mut self.seen[index].1;
+        let (_, seen) = &mut self.seen[index];
         *seen += 1;
         if *seen <= SAMPLES {
             let line = serde_json::to_value(Line { event: &event, candidates })
@@ -284,8 +283,8 @@ impl Sink for Samples {
     }
 }
 
-/// Adds every JSON path in `value`, with its type, to `names`.
-fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
+/// Adds the path of every non-null JSON value in `value`, with its type, to `names`.
+/*>>collect_json_paths*/ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     let kind = match value {
         Value::Null => return,
         Value::Bool(_) => "bool",
@@ -305,7 +304,7 @@ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
 
 /// Adds the entries of a `switchyard list` output to `names`: their keys, their parameters' keys
 /// and the parameters' allowed values.
-fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
+/*>>collect_listing_names*/ fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     for entry in value.as_array().into_iter().flatten() {
         let path = format!("{path} {}", string_field(entry, "key"));
         if let Some(choices) =

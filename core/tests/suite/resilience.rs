@@ -13,11 +13,11 @@ use switchyard::scenario::Scenario;
 use switchyard::trace::{Incident, Trace};
 use switchyard::world::World;
 
-fn parse(text: &str) -> Scenario {
+/*>>parse_scenario*/ fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
+/*>>builtin_scenario*/ fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
     builtin::scenario(key).unwrap().with(overrides).unwrap()
 }
 
@@ -31,21 +31,21 @@ fn final_metrics<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64;
     })
 }
 
-fn trace(scenario: &Scenario) -> Trace {
+/*>>run_with_trace*/ fn trace(scenario: &Scenario) -> Trace {
     let mut trace = Trace::new(1_000_000);
     World::new(scenario).unwrap().run(Time::NEVER, &mut trace);
     trace
 }
 
-/// Runs `scenario` and returns its incidents, each with its time in milliseconds.
-fn incidents(scenario: &Scenario) -> Vec<(u64, Incident)> {
+/// Runs `scenario` and returns its resilience events, each with its time in milliseconds.
+/*>>resilience_events*/ fn incidents(scenario: &Scenario) -> Vec<(u64, Incident)> {
     trace(scenario)
         .iter()
         .filter_map(|event| Some((event.at.0 / 1_000, event.kind.incident()?)))
         .collect()
 }
 
-fn solve(kind: &str, case: &Value) -> Value {
+/*>>solve_case*/ fn solve(kind: &str, case: &Value) -> Value {
     let answers = switchyard::solve::solve(&json!({"kind": kind, "cases": [case]}).to_string());
     serde_json::from_str::<Value>(&answers.text).unwrap()[0].take()
 }

@@ -20,7 +20,7 @@ const SJF: &str = "fn key(task, now) { task.work }";
 const LJF: &str = "fn key(task, now) { -task.work }";
 
 /// Creates a fresh folder that contains `files` and `three.yaml`.
-fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+/*>>folder_with_files*/ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scripts").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -32,7 +32,7 @@ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
 }
 
 /// Runs the command `line` in `folder` and returns its standard output and standard error.
-fn switchyard(folder: &Path, line: &str) -> (String, String) {
+/*>>run_cli*/ fn switchyard(folder: &Path, line: &str) -> (String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(line.split(' '))
         .current_dir(folder)
@@ -41,12 +41,12 @@ fn switchyard(folder: &Path, line: &str) -> (String, String) {
     (String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
 }
 
-fn scripted(scenario: &str, role: Role, source: &str) -> Scenario {
+/*>>scenario_with_script*/ fn scripted(scenario: &str, role: Role, source: &str) -> Scenario {
     switchyard::script::install();
     Scenario::parse(scenario).unwrap().scripted(role, Script::new(source))
 }
 
-fn finished(scenario: &Scenario) -> (World, Fingerprint) {
+/*>>run_to_end*/ fn finished(scenario: &Scenario) -> (World, Fingerprint) {
     let mut world = World::new(scenario).unwrap();
     let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut fingerprint);
@@ -54,14 +54,14 @@ fn finished(scenario: &Scenario) -> (World, Fingerprint) {
     (world, fingerprint)
 }
 
-fn backlog(tasks: u32) -> String {
+/*>>backlog_scenario*/ fn backlog(tasks: u32) -> String {
     let source = format!(
         "{{limit: {tasks}, arrivals: {{deterministic: {{every: 1ms}}}}, service: {{exponential: {{mean: 1s}}}}}}"
     );
     format!("{{version: 1, nodes: [{{}}], workload: [{source}]}}")
 }
 
-fn shuffle() -> &'static str {
+/*>>shuffle_script*/ fn shuffle() -> &'static str {
     Role::Queue.examples().find(|example| example.key == "shuffle").unwrap().source
 }
 
@@ -69,7 +69,7 @@ fn shuffle() -> &'static str {
 #[test]
 fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
     let [few, many] = [40, 400]
-        .map(|tasks| finished(&scripted(&backlog(tasks), Role::Queue, shuffle())).0.steps());
+        .map(|tasks| { let (world, _) = finished(&scripted(&backlog(tasks), Role::Queue, shuffle())); world.steps() });
     assert!(many <= 11 * few, "{few} and {many} steps");
 }
 
@@ -85,7 +85,8 @@ fn cached_keys_give_the_same_schedule_as_recomputed_keys() {
     ] {
         let fingerprint = |first: &str| {
             let source = format!("{hooks} fn key(task, now) {{ {first} {key} }}");
-            finished(&scripted(&backlog(30), Role::Queue, &source)).1.value()
+            let (_, fingerprint) = finished(&scripted(&backlog(30), Role::Queue, &source));
+fingerprint.value()
         };
         assert_eq!(fingerprint(""), fingerprint("tick;"), "{key}");
     }

@@ -17,7 +17,7 @@ const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
 
 /// Creates a fresh folder with a minimal site and the given `files`. Each file contains its own
 /// path.
-fn folder(test: &str, files: &[&str]) -> PathBuf {
+/*>>folder_with_site*/ fn folder(test: &str, files: &[&str]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("serve").join(test);
     let _ = fs::remove_dir_all(&folder);
     for name in files.iter().chain(&["site/play/index.html"]) {
@@ -38,7 +38,7 @@ fn command(program: impl AsRef<Path>, folder: &Path, args: &[&str]) -> Command {
 }
 
 /// Asserts that `command` fails without starting to serve, and returns its standard error.
-fn refusal(mut command: Command) -> String {
+/*>>expect_startup_error*/ fn refusal(mut command: Command) -> String {
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     let mut served = Served { child, host: String::new(), page: String::new() };
     assert_eq!(served.first_line(), "");
@@ -46,10 +46,10 @@ fn refusal(mut command: Command) -> String {
     std::io::read_to_string(served.child.stderr.take().unwrap()).unwrap()
 }
 
-struct Served {
+/*>>ServerProcess*/ struct Served {
     child: Child,
     host: String,
-    /// The part of the printed URL after the host.
+    /// The part of the printed URL after the host and its slash.
     page: String,
 }
 
@@ -96,7 +96,8 @@ impl Served {
         let mut response = String::new();
         stream.read_to_string(&mut response).unwrap();
         let (head, body) = response.split_once("\r\n\r\n").unwrap();
-        (head[9..12].parse().unwrap(), head.to_owned(), body.to_owned())
+        // The status code follows `HTTP/1.1 `.
+(head[9..12].parse().unwrap(), head.to_owned(), body.to_owned())
     }
 
     /// Returns the body served at `path`, or `None` for a 404.

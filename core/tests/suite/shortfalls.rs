@@ -24,12 +24,12 @@ fn race(scenario: &Scenario, lanes: &[&str]) -> Table {
     Race::new(scenario, &settings(lanes), 1).unwrap().finish(&|_| ()).unwrap()
 }
 
-fn best(table: &Table, key: &str) -> Vec<bool> {
+/*>>is_best_by_lane*/ fn best(table: &Table, key: &str) -> Vec<bool> {
     let index = FIGURES.iter().position(|metric| metric.key == key).unwrap();
     table.lanes.iter().map(|lane| lane.best[index]).collect()
 }
 
-fn undone(table: &Table) -> Vec<Option<f64>> {
+/*>>undone_tasks_by_lane*/ fn undone(table: &Table) -> Vec<Option<f64>> {
     table.shortfalls().into_iter().map(|work| Some(work?.undone)).collect()
 }
 

@@ -19,7 +19,7 @@ const SQUEUE: &str = r#"#!/bin/sh
 echo "6 another job"
 case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
 
-fn cluster(name: &str) -> Folder {
+/*>>folder_with_mock_slurm*/ fn cluster(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("plan.yaml", "{version: 1, scenario: convoy-fcfs, seeds: 4}");
     folder.write("queue", "");
@@ -30,7 +30,7 @@ fn cluster(name: &str) -> Folder {
     folder
 }
 
-fn step(folder: &Folder, code: i32, expected: &[&str]) {
+/*>>assert_sweep_step*/ fn step(folder: &Folder, code: i32, expected: &[&str]) {
     let mut command = folder.command("sweep plan.yaml --on slurm --parts 2");
     command
         .env("HOME", &folder.0)
@@ -48,7 +48,7 @@ fn step(folder: &Folder, code: i32, expected: &[&str]) {
 }
 
 /// Runs the given `parts` of the job array and then empties the queue.
-fn end(folder: &Folder, parts: &[&str]) {
+/*>>finish_job*/ fn end(folder: &Folder, parts: &[&str]) {
     for part in parts {
         Command::new("sh")
             .arg(folder.read("script"))

@@ -15,7 +15,7 @@ use switchyard_support::scope::cases;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Row<T> {
+/*>>Solutions*/ struct Row<T> {
     right: Vec<T>,
     wrong: Vec<T>,
     /// The 1-based numbers of the goals that every incorrect solution meets too.
@@ -27,7 +27,7 @@ fn read(path: &str) -> String {
     fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-fn table<T: DeserializeOwned>(name: &str) -> BTreeMap<String, Row<T>> {
+/*>>read_solutions*/ fn table<T: DeserializeOwned>(name: &str) -> BTreeMap<String, Row<T>> {
     from_text(&read(&format!("tests/solutions/{name}.yaml"))).unwrap()
 }
 
@@ -36,7 +36,7 @@ fn assignment(key: &str) -> Assignment {
 }
 
 /// Returns whether `inputs` meet each goal of `exercise`, in display order.
-fn goals(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
+/*>>goals_met*/ fn goals(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
     let grade =
         exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());

@@ -11,14 +11,14 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-pub const ENDLESS: &str = "{version: 1, nodes: [{}], until: 1000h,
+/*>>ENDLESS_SCENARIO*/ pub const ENDLESS: &str = "{version: 1, nodes: [{}], until: 1000h,
   workload: [{arrivals: {poisson: {rate: 80}}, service: {exponential: {mean: 10ms}}}]}";
 
 /// A test's temporary working folder, in which the program is run.
-pub struct Folder(pub PathBuf);
+/*>>TestFolder*/ pub struct Folder(pub PathBuf);
 
 /// A child process that is killed on drop.
-pub struct Running(pub Child);
+/*>>ChildGuard*/ pub struct Running(pub Child);
 
 impl Folder {
     pub fn new(name: &str) -> Self {
@@ -41,36 +41,54 @@ impl Folder {
         command
     }
 
-    pub fn start(&self, args: &str) -> Running {
+    /*>>spawn*/ pub fn start(&self, args: &str) -> Running {
         Running(self.command(args).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap())
     }
 
     /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard
     /// output and standard error.
-    pub fn call(&self, args: &str) -> (i32, String, String) {
+    /*>>run*/ pub fn call(&self, args: &str) -> (i32, String, String) {
         let output = self.command(args).output().unwrap();
         let text = |bytes| String::from_utf8(bytes).unwrap();
         (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
     }
 
-    pub fn ok(&self, args: &str) -> String {
+    /// Runs `switchyard` and returns its exit code.
+    pub fn exit_code(&self, args: &str) -> i32 {
+        let (code, _, _) = self.call(args);
+        code
+    }
+
+    /// Runs `switchyard` and returns its standard output, whatever the exit code.
+    pub fn stdout(&self, args: &str) -> String {
+        let (_, stdout, _) = self.call(args);
+        stdout
+    }
+
+    /// Runs `switchyard` and returns its standard error, whatever the exit code.
+    pub fn stderr(&self, args: &str) -> String {
+        let (_, _, stderr) = self.call(args);
+        stderr
+    }
+
+    /*>>run_ok*/ pub fn ok(&self, args: &str) -> String {
         let (code, out, error) = self.call(args);
         assert_eq!(code, 0, "{args}: {error}");
         out
     }
 
-    pub fn fails(&self, args: &str, expected: &str) {
+    /*>>assert_fails*/ pub fn fails(&self, args: &str, expected: &str) {
         let (code, _, error) = self.call(args);
         assert!(code == 1, "{args}: {code}, {error}");
         assert!(error.contains(expected), "{args}: {code}, {error}");
     }
 
-    pub fn db(&self, file: &str) -> Connection {
+    /*>>open_db*/ pub fn db(&self, file: &str) -> Connection {
         Connection::open(self.0.join(file)).unwrap()
     }
 
     /// Runs `query` on the database `file` and returns one line of comma-separated cells per row.
-    pub fn rows(&self, file: &str, query: &str) -> String {
+    /*>>query_rows*/ pub fn rows(&self, file: &str, query: &str) -> String {
         let cell = |value| match value {
             Value::Integer(number) => number.to_string(),
             Value::Real(number) => number.to_string(),
@@ -113,7 +131,7 @@ impl Drop for Running {
     }
 }
 
-pub fn eventually(description: &str, mut condition: impl FnMut() -> bool) {
+/*>>wait_until*/ pub fn eventually(description: &str, mut condition: impl FnMut() -> bool) {
     let succeeded = (0..1_200).any(|_| {
         std::thread::sleep(Duration::from_millis(50));
         condition()
@@ -149,6 +167,7 @@ fn stored_tasks_and_events_match_the_csv_and_the_trace() {
         let table = folder.ok(&format!("run {key} --format csv --store runs.db --all-events"));
         let line = |line: &str| {
             let cells: Vec<_> = line.split(',').collect();
+            // The positions in the CSV of the `columns` below.
             [0, 1, 3, 4, 7, 8, 11, 12].map(|column| cells[column]).join(",")
         };
         let columns = "name, class, arrival, work, attempts, first_run, wait, turnaround";
@@ -239,7 +258,7 @@ fn killed_run_leaves_a_consistent_database_and_the_old_output() {
     assert!(folder.ok("show runs.db 1").contains("unfinished at"));
     assert_eq!(folder.rows("runs.db", "PRAGMA integrity_check"), "ok");
     assert_eq!(folder.read("out"), "old");
-    // The database holds exactly the tasks that completed before its recorded `reached_us`.
+    // The database holds every task that completed before its recorded `reached_us`.
     let before: u64 = folder.rows("runs.db", "SELECT reached_us - 1 FROM runs").parse().unwrap();
     let report = folder.ok(&format!("run endless.yaml --until {before}us --format json"));
     let done = serde_json::from_str::<serde_json::Value>(&report).unwrap()["tally"]["completed"]

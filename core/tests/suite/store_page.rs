@@ -11,19 +11,19 @@ use switchyard::scenario::{RunConfig, Scenario};
 use switchyard_database::{Contents, ReadFailure, ReplayOutcome, State, save};
 
 /// A scenario with elections, outages, a task that is placed twice, and an unmet expectation.
-const EVENTFUL: &str =
+/*>>EVENTFUL_SCENARIO*/ const EVENTFUL: &str =
     "{version: 1, title: 'eventful 运行', until: 8s, control: {raft: {nodes: 3}}, nodes: [{count: 2}],
   policies: {detect: {heartbeat: 100ms, timeout: 400ms}},
   workload: [{arrivals: {poisson: {rate: 20}}, service: {exponential: {mean: 90ms}}}],
   script: [{at: 3s, crash: w1}, {at: 5s, restart: w1}], expect: {tally.completed: {min: 1000}}}";
 
-fn read(folder: &Folder, file: &str) -> Result<Contents, ReadFailure> {
+/*>>read_database*/ fn read(folder: &Folder, file: &str) -> Result<Contents, ReadFailure> {
     let bytes =
         |suffix: &str| fs::read(folder.0.join(format!("{file}{suffix}"))).unwrap_or_default();
     Contents::read(&bytes(""), &bytes("-wal"))
 }
 
-fn version_1(folder: &Folder, file: &str, change: &str) -> Result<Contents, ReadFailure> {
+/*>>read_edited_version_1*/ fn version_1(folder: &Folder, file: &str, change: &str) -> Result<Contents, ReadFailure> {
     folder.db(file).execute_batch(&[include_str!("store_cli/1.sql"), change].concat()).unwrap();
     read(folder, file)
 }

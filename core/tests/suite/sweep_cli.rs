@@ -17,13 +17,13 @@ fn folder_with_plan(name: &str, plan: &str) -> Folder {
     folder
 }
 
-fn replan(folder: &Folder, plan: &str) {
+/*>>write_plan*/ fn replan(folder: &Folder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
 /// Runs a command and returns its JSON output without the notes, which belong to one invocation and
 /// are not stored.
-fn result(folder: &Folder, args: &str) -> Value {
+/*>>json_result*/ fn result(folder: &Folder, args: &str) -> Value {
     let mut result: Value =
         serde_json::from_str(&folder.ok(&format!("{args} --format json"))).unwrap();
     result.as_object_mut().unwrap().remove("notes");
@@ -68,7 +68,7 @@ fn a_corrected_title_and_summary_keep_the_trials() {
     assert!(stderr.contains("ran 2 trials"), "{stderr}");
     assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
     folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
-    assert!(folder.call("sweep plan.yaml").2.contains("ran 8 trials"));
+    assert!(folder.stderr("sweep plan.yaml").contains("ran 8 trials"));
 }
 
 #[test]
@@ -105,7 +105,8 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
     let end = |row: usize, end: usize| {
         comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap()
     };
-    assert!(end(0, 0) < end(1, 1), "{comparison}");
+    // The lower bound of fcfs is below the upper bound of sjf.
+assert!(end(0, 0) < end(1, 1), "{comparison}");
     assert!(comparison["winner"] == "sjf", "{comparison}");
     let chart = folder.read("chart.svg");
     assert!(chart.contains("a &lt;b&gt; &amp; c"), "{chart}");
@@ -212,7 +213,7 @@ fn invalid_plan_is_rejected_with_its_location() {
     assert!(
         ["3/2", "0/0", "1"]
             .iter()
-            .all(|part| folder.call(&format!("sweep plan.yaml --part {part}")).0 == 2)
+            .all(|part| folder.exit_code(&format!("sweep plan.yaml --part {part}")) == 2)
     );
 }
 
@@ -268,7 +269,8 @@ fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
         );
         // The API server requires the last pod's host name to be a valid DNS label.
         assert!(format!("{}-{}", name.as_str().unwrap(), parts - 1).len() <= 63, "{name}");
-        (name.clone(), pod["containers"][0]["args"][5].clone())
+        // Argument 5 is the path of the part's database.
+(name.clone(), pod["containers"][0]["args"][5].clone())
     });
     assert!(
         objects.windows(2).all(|pair| pair[0].0 != pair[1].0 && pair[0].1 == pair[1].1),

@@ -20,7 +20,7 @@ fn list(value: &Value) -> &[Value] {
 }
 
 /// Asserts that a homework sheet's `answer` equals the result `solved` of `switchyard solve`.
-fn compare(sheet: &Value, answer: &Value, solved: &Value) {
+/*>>assert_matches_solver*/ fn compare(sheet: &Value, answer: &Value, solved: &Value) {
     let assert_close = |actual: &Value, expected: &Value| {
         assert!(
             (actual.as_f64().unwrap() - expected.as_f64().unwrap()).abs() < 1e-6,

@@ -1,4 +1,4 @@
-//! `switchyard test`. Verdicts come from runs in virtual time, and no test measures the wall clock.
+//! Tests of `switchyard test`. Most verdicts come from runs in virtual time, and no test measures the wall clock.
 
 #![cfg(all(unix, feature = "cli"))]
 
@@ -12,8 +12,8 @@ use std::process::Command;
 use std::sync::LazyLock;
 use std::{env, fs, thread};
 
-const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
-const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
+/*>>EXAMPLES_DIR*/ const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
+/*>>FIXTURES_DIR*/ const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
 
 /// The `PATH` with the real Python's folder first, because a version manager's shim takes longer
 /// than a node's whole run.
@@ -37,7 +37,7 @@ impl Folder {
         Self(path)
     }
 
-    fn switchyard(&self, args: &str) -> Command {
+    /*>>command*/ fn switchyard(&self, args: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
         command
             .args(args.split_whitespace())
@@ -49,21 +49,21 @@ impl Folder {
 
     /// Returns a `switchyard test` command with a long hang timeout, so that a node on a busy
     /// machine is not considered hung.
-    fn test(&self, program: &str, flags: &str) -> Command {
+    /*>>test_command*/ fn test(&self, program: &str, flags: &str) -> Command {
         let mut command = self.switchyard(&format!("test --hang-timeout 120 {flags} --bin"));
         command.arg(program);
         command
     }
 
     /// Reads a result file of the latest run.
-    fn read(&self, name: &str) -> String {
+    /*>>read_latest_result*/ fn read(&self, name: &str) -> String {
         fs::read_to_string(self.0.join("store/latest").join(name)).unwrap()
     }
 }
 
 /// Runs a command, which must end with `code` and print each of `parts`.
 #[track_caller]
-fn expect(command: &mut Command, code: i32, parts: &[&str]) {
+/*>>assert_output*/ fn expect(command: &mut Command, code: i32, parts: &[&str]) {
     let output = command.output().unwrap();
     let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
     let is_right =

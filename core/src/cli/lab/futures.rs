@@ -29,9 +29,9 @@ pub struct Futures {
 
 impl Futures {
     pub fn run(&self) -> Result<ExitCode> {
-        let subject = self.source.open()?;
-        let condition = condition(self.condition.as_deref(), &subject);
-        let (curve, scale) = subject.futures(&condition, self.samples).map_err(Error::msg)?;
+        let lab_input = self.source.open()?;
+        let condition = condition(self.condition.as_deref(), &lab_input);
+        let (curve, scale) = lab_input.futures(&condition, self.samples).map_err(Error::msg)?;
         let picture =
             chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
         save(self.output.as_deref(), &picture.svg)?;
@@ -40,6 +40,7 @@ impl Futures {
         };
         let format_point = |Chance { at, hits, samples, causes }: &Chance| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
+            // Each block of the bar stands for 5 %.
             let bar = "█".repeat((hits * 20 / samples) as usize);
             format!(
                 "{:>12} {:>4} % {bar:<20} {}",

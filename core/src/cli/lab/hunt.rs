@@ -13,7 +13,7 @@ use switchyard::clock::Duration;
 use switchyard::lab::{Catch, LabInput};
 
 /// The number of seeds that a thread claims at a time.
-const BATCH: u64 = 16;
+/*>>SEEDS_PER_BATCH*/ const BATCH: u64 = 16;
 
 /// The number of seeds tried if no limit is passed.
 const DEFAULT_SEED_COUNT: u64 = 100_000;
@@ -52,12 +52,12 @@ fn parse_duration(text: &str) -> Result<Duration, String> {
 
 impl Hunt {
     pub fn run(&self) -> Result<ExitCode> {
-        let subject = self.source.open()?;
-        let subject = if self.as_given { subject.with_fixed_parameters() } else { subject };
-        let condition = condition(self.condition.as_deref(), &subject);
+        let lab_input = self.source.open()?;
+        let lab_input = if self.as_given { lab_input.with_fixed_parameters() } else { lab_input };
+        let condition = condition(self.condition.as_deref(), &lab_input);
         let stopwatch = Stopwatch::start();
         let (counterexample, tried) =
-            self.search(&subject, &condition, &stopwatch).map_err(Error::msg)?;
+            self.search(&lab_input, &condition, &stopwatch).map_err(Error::msg)?;
         let seconds = stopwatch.elapsed().as_secs_f64();
         let Some(found) = &counterexample else {
             let limit = if tried < self.seeds() { ", time limit reached" } else { "" };
@@ -70,7 +70,7 @@ impl Hunt {
             print(self.json, &counterexample, || {
                 [summary]
                     .into_iter()
-                    .chain(subject.blind_spots().into_iter().map(|blind_spot| blind_spot.en))
+                    .chain(lab_input.blind_spots().into_iter().map(|blind_spot| blind_spot.en))
                     .collect()
             })?;
             return Ok(ExitCode::SUCCESS);
@@ -92,7 +92,7 @@ impl Hunt {
         Ok(ExitCode::from(EXIT_NO))
     }
 
-    fn seeds(&self) -> u64 {
+    /*>>seed_limit*/ fn seeds(&self) -> u64 {
         self.seeds.unwrap_or(if self.time_limit.is_some() {
             u64::MAX / 2
         } else {
@@ -104,7 +104,7 @@ impl Hunt {
     /// Until the time limit is reached, a thread skips only seeds above a known counterexample.
     fn search(
         &self,
-        subject: &LabInput,
+        lab_input: &LabInput,
         condition: &str,
         stopwatch: &Stopwatch,
     ) -> Result<(Option<Catch>, u64), String> {
@@ -118,7 +118,7 @@ impl Hunt {
         };
         let has_time =
             || self.time_limit.is_none_or(|limit| stopwatch.elapsed().as_micros() < limit.0.into());
-        let work = || loop {
+        let search_batches = || loop {
             let first = next_seed.fetch_add(BATCH, Relaxed);
             progress::show(&bar, first, || format!("seed {first}"));
             let seeds = first..first.saturating_add(BATCH).min(self.seeds());
@@ -127,7 +127,7 @@ impl Hunt {
                 batch_size = if has_time() { batch_size } else { batch_size.min(count) };
                 count < batch_size && first + count < seed_bound.load(Relaxed)
             };
-            if let Some(counterexample) = subject.hunt(condition, seeds, &mut should_continue)? {
+            if let Some(counterexample) = lab_input.hunt(condition, seeds, &mut should_continue)? {
                 seed_bound.fetch_min(counterexample.seed, Relaxed);
                 return Ok(Some(counterexample));
             }
@@ -137,7 +137,7 @@ impl Hunt {
             }
         };
         let results: Result<Vec<_>, String> = std::thread::scope(|scope| {
-            let handles: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(work)).collect();
+            let handles: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(search_batches)).collect();
             handles
                 .into_iter()
                 .map(|handle| {

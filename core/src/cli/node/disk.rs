@@ -86,18 +86,18 @@ impl Disk {
             return Ok(());
         }
         let json = serde_json::to_vec(&writes)?;
-        let old_base = Replica::stored(self.storage()).base;
+        let old_compacted_index = Replica::stored(self.storage()).base;
         for write in writes {
             Replica::write(&mut self.image.storage, write);
         }
-        let failure = || format!("{} cannot be written", self.path.display());
-        if Replica::stored(self.storage()).base > old_base
+        let error_context = || format!("{} cannot be written", self.path.display());
+        if Replica::stored(self.storage()).base > old_compacted_index
             || self.writer.appended_bytes > APPENDED_BYTES_MAX
         {
-            self.writer = Writer::replace(&self.path, &self.image).with_context(failure)?;
+            self.writer = Writer::replace(&self.path, &self.image).with_context(error_context)?;
             return Ok(());
         }
-        self.writer.append(&json).with_context(failure)
+        self.writer.append(&json).with_context(error_context)
     }
 }
 
@@ -155,16 +155,16 @@ fn replay(path: &Path, bytes: &[u8]) -> Result<Image> {
     let mut image: Image = serde_json::from_slice(json).map_err(|error| corrupt(1, 0, &error))?;
 
     let mut offset = first.len();
-    for (number, line) in (2..).zip(lines) {
-        let Some(json) = codec.decode(line).map_err(|error| corrupt(number, offset, &error))?
+    for (line_number, line) in (2..).zip(lines) {
+        let Some(json) = codec.decode(line).map_err(|error| corrupt(line_number, offset, &error))?
         else {
             output::note(format_args!(
-                "{path}: dropped a torn record in line {number}, which begins at byte {offset}"
+                "{path}: dropped a torn record in line {line_number}, which begins at byte {offset}"
             ));
             break;
         };
         let writes: Vec<Write> =
-            serde_json::from_slice(json).map_err(|error| corrupt(number, offset, &error))?;
+            serde_json::from_slice(json).map_err(|error| corrupt(line_number, offset, &error))?;
         for write in writes {
             Replica::write(&mut image.storage, write);
         }

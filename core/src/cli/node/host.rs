@@ -53,24 +53,24 @@ pub struct Host {
     requests: Requests,
     /// The ordered link to each replica, indexed by replica ID.
     links: Vec<Link<Payload>>,
-    unsynced: Vec<Write>,
-    unsent: Vec<Envelope>,
+    /*>>unsynced_writes*/ unsynced: Vec<Write>,
+    /*>>unsent_messages*/ unsent: Vec<Envelope>,
 }
 
 impl Host {
     pub fn start(config: &Config, members: Members, now: Time, seed: u64) -> Result<Self> {
         let id = members.replica_id(&members.node_id).expect("the members include this node");
-        let count = members.node_ids.len();
+        let node_count = members.node_ids.len();
         let protocol = config.policy.key();
         let disk = Disk::open(&config.data_dir, protocol, &members)?;
-        let membership = Membership::from_voters(ReplicaSet::first(count));
-        let boot = Boot { id, params: config.params, membership, storage: disk.storage().clone() };
+        let membership = Membership::from_voters(ReplicaSet::first(node_count));
+        let start_config = Boot { id, params: config.params, membership, storage: disk.storage().clone() };
         let mut outbox = Outbox::without_notes();
-        let mut replica = Replica::start(boot, &mut outbox);
-        if let Some(mistake) = config.policy.mistake() {
-            replica.break_rule(mistake);
+        let mut replica = Replica::start(start_config, &mut outbox);
+        if let Some(injected_bug) = config.policy.mistake() {
+            replica.break_rule(injected_bug);
         }
-        let [_, election_timeout] = config.params.patience();
+        let [_, max_election_timeout] = config.params.patience();
         let mut host = Self {
             id,
             protocol,
@@ -81,9 +81,9 @@ impl Host {
             timers: Timers::new(Rng::stream(seed, &members.node_id)),
             requests: Requests::new(
                 disk.start_count(),
-                Duration(election_timeout.0 * REQUEST_TIMEOUT_FACTOR),
+                Duration(max_election_timeout.0 * REQUEST_TIMEOUT_FACTOR),
             )?,
-            links: (0..count).map(|_| Link::new(disk.start_count(), election_timeout)).collect(),
+            links: (0..node_count).map(|_| Link::new(disk.start_count(), max_election_timeout)).collect(),
             unsynced: Vec::new(),
             unsent: Vec::new(),
             members,
@@ -91,7 +91,7 @@ impl Host {
         };
         host.perform(outbox);
         host.fire_timers(|_| true);
-        if count == 1 {
+        if node_count == 1 {
             // A single node has no leader to wait for.
             host.request(Request::Campaign);
         }
@@ -102,10 +102,8 @@ impl Host {
         &self.members
     }
 
-    /// Advances the clock and ends expired leases. The caller does this after each input arrives
-    /// and before it is handled. Only the election timer waits for [`Self::flush`], so that a
-    /// heartbeat in the same batch can still reset it.
-    pub fn advance(&mut self, now: Time) {
+    /// Advances the clock and fires the due timers, which ends expired leases. The caller does this after each input arrives and before it is handled. Only the election timer waits for [`Self::flush`], so that a heartbeat in the same batch can still reset it.
+    /*>>advance_clock*/ pub fn advance(&mut self, now: Time) {
         self.now = self.now.max(now);
         self.fire_timers(|alarm| alarm != Alarm::Election);
     }
@@ -212,7 +210,7 @@ impl Host {
         self.perform(outbox);
     }
 
-    fn perform(&mut self, outbox: Outbox<Replica>) {
+    /*>>perform_effects*/ fn perform(&mut self, outbox: Outbox<Replica>) {
         let mut snapshot = None;
         for effect in outbox.into_effects() {
             match effect {

@@ -12,10 +12,10 @@ use switchyard::clock::{Duration, Time};
 
 /// The maximum number of unacknowledged payloads. Sending another drops the oldest.
 const WINDOW: u64 = 4_096;
-/// The number of times that a payload is sent within the timeout.
+/// The maximum number of times that a payload is sent. The attempts are spread evenly over the timeout.
 const ATTEMPTS: u64 = 8;
 /// The start count of a peer from which no frame has arrived. Real counts begin at 1.
-const UNKNOWN: u32 = 0;
+/*>>UNKNOWN_START_COUNT*/ const UNKNOWN: u32 = 0;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Frame<T> {
@@ -31,8 +31,8 @@ pub struct Frame<T> {
 }
 
 pub struct Link<T> {
-    local_start: u32,
-    peer_start: u32,
+    /*>>local_start_count*/ local_start: u32,
+    /*>>peer_start_count*/ peer_start: u32,
     timeout: Duration,
     next_sequence: u64,
     /// The payloads awaiting acknowledgement. Invariant: their sequence numbers are consecutive and
@@ -180,9 +180,9 @@ mod tests {
                 if now < outages_until && rng.below(200) == 0 {
                     *end = Link::new(end.local_start + 1, TIMEOUT);
                 }
-                let is_cut = now < outages_until && (200..700).contains(&now);
+                let is_partitioned = now < outages_until && (200..700).contains(&now);
                 for frame in end.poll(Time(now)) {
-                    let copies = if is_cut || rng.below(10) == 0 { 0 } else { 1 + rng.below(2) };
+                    let copies = if is_partitioned || rng.below(10) == 0 { 0 } else { 1 + rng.below(2) };
                     for _ in 0..copies {
                         network
                             .entry(now + rng.below(20))

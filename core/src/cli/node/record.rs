@@ -1,18 +1,17 @@
 //! The framing of the log. A record is one line: a checksum in 8 hexadecimal digits, a space, and
 //! JSON.
 //!
-//! The checksum is the CRC-32 of this record's JSON and that of all records before it, so it also
-//! detects a record that is missing or out of order. A last line without a line break is a torn
-//! write. All other damage is corruption.
+//! The checksum is the CRC-32 of this record's JSON and that of all records before it, so it also detects a record that is missing or out of order. A last line without a line break is a torn write, unless it is a whole record with another byte in place of the line break. All other damage is corruption.
 
 use anyhow::{Result, ensure};
 use crc::{CRC_32_ISO_HDLC, Crc, Digest};
 
 static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
+/// The length of the checksum and the space after it.
 const PREFIX_BYTES: usize = 9;
 
 /// An encoder or decoder for the records of one file, which must be processed in order.
-pub struct Codec(Digest<'static, u32>);
+/*>>RecordCodec*/ pub struct Codec(Digest<'static, u32>);
 
 impl Codec {
     pub fn new() -> Self {

@@ -21,13 +21,13 @@ pub enum Requester {
     Peer(ReplicaId, RequestId),
 }
 
-pub struct Pending {
+/*>>PendingRequest*/ pub struct Pending {
     pub requester: Requester,
     pub operation: Operation,
     deadline: Time,
 }
 
-pub struct Requests {
+/*>>PendingRequests*/ pub struct Requests {
     /// The waiting requests. Invariant: the deadlines ascend with the IDs.
     pending: BTreeMap<RequestId, Pending>,
     unused_ids: Range<u64>,

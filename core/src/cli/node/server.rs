@@ -12,6 +12,9 @@ use switchyard::clock::Time;
 use switchyard::hint::cut;
 use switchyard::policy;
 
+/// The length to which an error message about invalid input is truncated.
+const ERROR_CHARS_MAX: usize = 300;
+
 pub struct Server {
     config: Config,
     seed: u64,
@@ -26,11 +29,10 @@ impl Server {
         Self { config, seed, host: None, replies: Vec::new() }
     }
 
-    /// Handles a line of input. Invalid input gets an error reply or a note; only an unusable log
-    /// is returned as an error.
+    /// Handles a line of input. Invalid input gets an error reply or a note; only a failure to start the host, such as an unusable log, is returned as an error.
     pub fn handle(&mut self, now: Time, line_number: u64, json: Result<Value>) -> Result<()> {
         let ignore = |error: Error| {
-            let reason = output::escape_controls(&cut(&error.to_string(), 300));
+            let reason = output::escape_controls(&cut(&error.to_string(), ERROR_CHARS_MAX));
             output::note(format_args!("ignored line {line_number} of the input: {reason}"));
             Ok(())
         };
@@ -80,7 +82,7 @@ impl Server {
                 address.reply(json!({"type": "init_ok"}))
             }
             Err(error) => address
-                .reply_with_outcome(ErrorCode::Malformed.because(cut(&error.to_string(), 300))),
+                .reply_with_outcome(ErrorCode::Malformed.because(cut(&error.to_string(), ERROR_CHARS_MAX))),
         };
         self.replies.push(reply);
         Ok(())

@@ -54,7 +54,7 @@ pub enum ErrorCode {
 }
 
 impl ErrorCode {
-    pub fn because(self, text: impl Into<String>) -> Outcome {
+    /*>>with_message*/ pub fn because(self, text: impl Into<String>) -> Outcome {
         Outcome::Error { code: self as u8, text: text.into() }
     }
 }
@@ -68,7 +68,7 @@ pub struct Store {
 }
 
 impl Store {
-    pub fn bytes(&self) -> usize {
+    /*>>size_bytes*/ pub fn bytes(&self) -> usize {
         self.bytes
     }
 

@@ -52,7 +52,7 @@ impl Envelope {
         }
     }
 
-    fn item(&self, field: &str) -> Result<String, Outcome> {
+    /*>>canonical_field*/ fn item(&self, field: &str) -> Result<String, Outcome> {
         let Some(mut value) = self.body.get(field).cloned() else {
             return Err(ErrorCode::Malformed.because(format!("the field {field} is missing")));
         };

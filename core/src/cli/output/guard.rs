@@ -22,7 +22,7 @@ static FILES: Mutex<BTreeMap<FileId, Role>> = Mutex::new(BTreeMap::new());
 
 /// The purpose for which a command uses a file.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Role {
+/*>>FileRole*/ pub enum Role {
     Input,
     Database,
     Output,

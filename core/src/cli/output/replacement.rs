@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use tempfile::{NamedTempFile, TempPath};
 
-/// The temporary path of the latest [`Replacement`].
-static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
+/// The temporary path of the latest [`ReplacementFile`].
+/*>>LATEST_TEMP_PATH*/ static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
 
 /// A file that replaces its target when it is flushed, and is deleted if it is dropped before that.
-pub struct Replacement {
+/*>>ReplacementFile*/ pub struct Replacement {
     file: File,
     /// The temporary path, until the file is renamed.
     temp_path: Option<TempPath>,
@@ -33,7 +33,7 @@ impl Replacement {
         }
         let target = if exists { fs::canonicalize(path)? } else { std::path::absolute(path)? };
         // Renaming would get around the write protection of the old file, so this tests it first.
-        let old =
+        let old_metadata =
             exists.then(|| File::options().write(true).open(&target)?.metadata()).transpose()?;
         let (file, temp_path) = match create_temporary(target.parent().unwrap_or(&target)) {
             Err(error)
@@ -49,9 +49,9 @@ impl Replacement {
             }
             created => created?,
         };
-        if let Some(old) = old {
+        if let Some(old_metadata) = old_metadata {
             // Some file systems have no permissions.
-            let _ = file.set_permissions(old.permissions());
+            let _ = file.set_permissions(old_metadata.permissions());
         }
         Ok(Some(Self { file, temp_path: Some(temp_path), target, is_damaged: false }))
     }

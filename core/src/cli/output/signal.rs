@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicPtr, Ordering::SeqCst};
 
 /// The path of the file to remove on a signal, or null. The string is never freed, because a
 /// handler may read it at any time.
-static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
+/*>>FILE_TO_REMOVE*/ static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
 
 /// Registers `file` for removal on a signal, replacing any file registered earlier.
 pub fn remove_on_signal(file: &OsStr) {
@@ -43,7 +43,7 @@ fn handle_signals() {
 extern "C" fn on_signal(signal: c_int) {
     kill_groups();
     let file = FILE.load(SeqCst);
-    // SAFETY: a path in `FILE` is never freed, and `sigemptyset` initialises the set.
+    // SAFETY: a path in `FILE_TO_REMOVE` is never freed, and `sigemptyset` initialises the set.
     unsafe {
         if !file.is_null() {
             libc::unlink(file);
@@ -53,8 +53,7 @@ extern "C" fn on_signal(signal: c_int) {
         libc::pthread_sigmask(libc::SIG_SETMASK, &raw const blocked, ptr::null_mut());
         libc::signal(signal, libc::SIG_DFL);
         libc::raise(signal);
-        // Exit explicitly, because a container's PID 1 survives signals for which it has no
-        // handler.
+        // Exit explicitly, because a container's PID 1 survives signals for which it has no handler. Shells report death by a signal as 128 plus its number.
         libc::_exit(128 + signal);
     }
 }

@@ -119,7 +119,7 @@ impl RunDriver {
             }
         }
         while !self.stopped {
-            // Formatting an event costs many times as much as simulating it.
+            // Skip the sink once nobody reads the output, because formatting an event costs many times as much as simulating it.
             let reached_target = if output::is_pipe_closed() {
                 self.advance(to, PROGRESS_STEPS, &mut ())?
             } else {
@@ -135,7 +135,7 @@ impl RunDriver {
         Ok(())
     }
 
-    /// Runs one step and evaluates the stop condition. Returns whether no steps remain before `to`.
+    /// Runs one step and evaluates the stop condition. Returns whether no steps remain up to the time `to`.
     fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
         let before = self.world.next_seq();
         let mut seen = CategorySink::default();
@@ -145,7 +145,7 @@ impl RunDriver {
         Ok(reached_target)
     }
 
-    /// Runs at most `steps` steps. Returns whether no steps remain before `to`.
+    /// Runs at most `steps` steps. Returns whether no steps remain up to the time `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
         backlog::check_waiting(&self.world)?;
         let Some(store_writer) = &mut self.store_writer else {

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 use switchyard_serve::Reply;
 
-pub const PAGE: &str = "open.html";
+/*>>PAGE_NAME*/ pub const PAGE: &str = "open.html";
 /// The name and source of the page's script. It is served at the site's root, because it imports
 /// the site's `handover.js`.
 pub const SCRIPT: (&str, &str) = ("open.js", include_str!("open.js"));

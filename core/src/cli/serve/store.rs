@@ -11,9 +11,9 @@ use std::io::{Read as _, Seek as _, SeekFrom};
 use std::path::{Path, PathBuf};
 use switchyard_serve::Reply;
 
-pub const PAGE: &str = "store.html";
-pub const RECORDING: &str = "recording.json";
-const RESULTS: &str = "results.edn";
+/*>>PAGE_NAME*/ pub const PAGE: &str = "store.html";
+/*>>RECORDING_FILE*/ pub const RECORDING: &str = "recording.json";
+/*>>RESULTS_FILE*/ const RESULTS: &str = "results.edn";
 /// The files of a run that the table links to, besides those in [`NODE_LOGS`].
 const FILES: [&str; 5] = [RESULTS, "history.txt", "jepsen.log", "messages.svg", "script.json"];
 const NODE_LOGS: &str = "node-logs";
@@ -22,7 +22,7 @@ const ROWS_MAX: usize = 500;
 /// The number of bytes read from the end of `results.edn`, enough to include both verdicts.
 const VERDICTS_LENGTH: u64 = 64;
 
-pub struct Store(PathBuf);
+/*>>TestResultStore*/ pub struct Store(PathBuf);
 
 /// One test run in the store. The field order defines the sort order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -157,5 +157,6 @@ fn read_tail(results: &Path) -> Option<String> {
 /// Returns the last value of `key` in `tail`: `true`, `false` or `unknown`. The overall verdicts
 /// come last in `results.edn`, after those of the individual checks.
 fn value_of<'a>(key: &str, tail: &'a str) -> Option<&'a str> {
-    tail.rsplit_once(key)?.1.trim_start_matches(':').split([',', '}']).next()
+    let (_, after_key) = tail.rsplit_once(key)?;
+after_key.trim_start_matches(':').split([',', '}']).next()
 }

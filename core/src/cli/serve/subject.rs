@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use switchyard::{builtin, hint, lab, link};
 use switchyard_serve::Reply;
 
-pub enum Subject {
+/*>>ServedItem*/ pub enum Subject {
     /// An address within the site.
     Page(String),
     File(PathBuf),
@@ -19,7 +19,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    pub fn named(source: &str) -> Result<Self> {
+    /*>>resolve*/ pub fn named(source: &str) -> Result<Self> {
         let path = Path::new(source);
         if let Some(file) =
             [path.join(store::RECORDING), path.to_owned()].into_iter().find(|file| file.is_file())
@@ -49,8 +49,8 @@ impl Subject {
         )
     }
 
-    /// Returns the site-relative URL of the page that shows this subject.
-    pub fn page(&self) -> &str {
+    /// Returns the site-relative URL of the page that shows this item.
+    /*>>page_url*/ pub fn page(&self) -> &str {
         match self {
             Self::Page(page) => page,
             Self::File(_) => files::PAGE,
@@ -58,11 +58,12 @@ impl Subject {
         }
     }
 
-    /// Returns the response for `path`, or `None` if the path does not belong to this subject.
+    /// Returns the response for `path`, or `None` if the path does not belong to this item.
     pub fn reply(&self, path: &str) -> Option<Reply> {
-        let reply = match self {
+        let (script_name, script_source) = files::SCRIPT;
+let reply = match self {
             Self::Page(_) => return None,
-            _ if path == files::SCRIPT.0 => Reply::text(path, files::SCRIPT.1),
+            _ if path == script_name => Reply::text(path, script_source),
             Self::File(file) => {
                 // Also serve SQLite's write-ahead log, which holds a database's latest
                 // transactions.

@@ -11,7 +11,7 @@ use switchyard::scenario::Additions;
 const ROWS_PER_INSERT: usize = 32;
 
 /// Inserts a new run, marked as unfinished, and returns its number.
-pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Result<i64> {
+/*>>insert_run*/ pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Result<i64> {
     let batch = origin.batch_with(additions, &Reached::start());
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let run = RowOwner::Run.next_number(&transaction)?;
@@ -22,7 +22,7 @@ pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Resul
 /// Inserts `batch` and updates the run's progress from `before` to `now`. Returns `false` and
 /// writes nothing if the run was deleted meanwhile, because its number may now belong to another
 /// run.
-pub fn batch(
+/*>>insert_batch*/ pub fn batch(
     db: &mut Connection,
     run: i64,
     batch: &Batch,
@@ -45,7 +45,7 @@ pub fn batch(
     transaction.commit().map(|()| true)
 }
 
-fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
+/*>>insert_tables*/ fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
     for table in Table::all() {
         let count = batch.cells(table).len() / table.width();
         let bulk_count = count - count % ROWS_PER_INSERT;
@@ -87,6 +87,7 @@ impl Rows<'_> {
                 (0..width).map(|column| number(column).to_string()).collect::<Vec<_>>().join(",?")
             )
         };
+        // The extra column is the run's number.
         let target = rows::insert_target(db, self.table.name(), 1 + width)?;
         let values = (0..rows_per_statement).map(row).collect::<Vec<_>>().join(",");
         // Unlike `ABORT`, `FAIL` needs no statement journal.
@@ -111,7 +112,7 @@ impl Rows<'_> {
     }
 }
 
-fn value(cell: Cell<'_>) -> ValueRef<'_> {
+/*>>sql_value*/ fn value(cell: Cell<'_>) -> ValueRef<'_> {
     match cell {
         Cell::Null => ValueRef::Null,
         Cell::Integer(number) => ValueRef::Integer(number),

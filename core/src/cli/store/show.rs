@@ -138,7 +138,7 @@ impl Options {
     }
 }
 
-fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
+/*>>read_runs*/ fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
     let mut query = db.prepare(
         "SELECT run, iif(title = '', source, title), seed, version, state, reached_us, events,
            (SELECT count(*) FROM task_rows WHERE run = runs.run), fingerprint, claims_met
@@ -164,7 +164,7 @@ fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<Stored
     query.query_map([run_filter], parse_row)?.collect()
 }
 
-fn list(runs: &[StoredRun]) -> String {
+/*>>format_runs*/ fn list(runs: &[StoredRun]) -> String {
     let line = |run: &StoredRun| {
         let expectations = run.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
         let cells: [&dyn ToString; 8] = [

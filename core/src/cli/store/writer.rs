@@ -13,11 +13,10 @@ use switchyard::scenario::Additions;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// The size at which a batch is sent to the writer thread, about 3,000 tasks. The writer is idle
-/// until the first batch, and finishes after the last.
+/// The size at which a batch is sent to the writer thread, about 3,000 tasks. It is small, because filling the first batch and writing the last do not overlap with the other thread's work.
 const BATCH_BYTES_MAX: usize = 1 << 20;
-/// The age at which a batch is sent even if it is not full.
-const BATCH_AGE_MAX: Duration = Duration::from_millis(500);
+/// The real time between updates of the stored metrics. Each update sends the batch even if it is not full.
+/*>>METRICS_INTERVAL*/ const BATCH_AGE_MAX: Duration = Duration::from_millis(500);
 /// The maximum number of batches queued for the writer thread. Beyond that, the simulation blocks.
 const BACKLOG_MAX: usize = 4;
 
@@ -48,12 +47,12 @@ impl StoreWriter {
         let (recycle_sender, recycled) = mpsc::channel();
         let write = move || {
             let mut before = Reached::start();
-            for (mut batch, reached) in batch_receiver {
+            for (mut batch, progress) in batch_receiver {
                 ensure!(
-                    insert::batch(&mut db, run, &batch, &before, &reached)?,
+                    insert::batch(&mut db, run, &batch, &before, &progress)?,
                     "run {run} was deleted meanwhile"
                 );
-                before = reached;
+                before = progress;
                 batch.clear();
                 // Sending fails only after the run has ended, when the batch is no longer needed.
                 let _ = recycle_sender.send(batch);
@@ -73,16 +72,15 @@ impl StoreWriter {
         })
     }
 
-    /// Sends the current batch to the writer if it is large or old enough. Must be called between
-    /// simulation steps, at least once every 1,000 steps.
+    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be called between simulation steps, at least once every 1,000 steps.
     pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
         self.recorder.gather(world);
-        let is_old = self.since_metrics.elapsed() >= BATCH_AGE_MAX;
-        if is_old {
+        let are_metrics_due = self.since_metrics.elapsed() >= BATCH_AGE_MAX;
+        if are_metrics_due {
             self.recorder.add_metrics(world);
             self.since_metrics = Stopwatch::start();
         }
-        if is_old || self.recorder.batch.bytes() >= BATCH_BYTES_MAX {
+        if are_metrics_due || self.recorder.batch.bytes() >= BATCH_BYTES_MAX {
             self.send(Reached::from_world(world, fingerprint))?;
         }
         Ok(())
@@ -90,20 +88,20 @@ impl StoreWriter {
 
     /// Writes the final rows, waits for the writer thread and returns the run's number.
     pub fn finish(mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Result<i64> {
-        let reached = self.recorder.finish(world, fingerprint, end);
-        self.send(reached)?;
+        let progress = self.recorder.finish(world, fingerprint, end);
+        self.send(progress)?;
         self.join()?;
         Ok(self.run)
     }
 
-    fn send(&mut self, reached: Reached) -> Result<()> {
+    fn send(&mut self, progress: Reached) -> Result<()> {
         let Some(writer) = &self.writer else { return Ok(()) };
         let batch = std::mem::replace(
             &mut self.recorder.batch,
             writer.recycled.try_recv().unwrap_or_default(),
         );
         // The writer ends early only with an error.
-        if writer.batches.send((batch, reached)).is_ok() { Ok(()) } else { self.join() }
+        if writer.batches.send((batch, progress)).is_ok() { Ok(()) } else { self.join() }
     }
 
     fn join(&mut self) -> Result<()> {

@@ -14,12 +14,12 @@ const NUMBERS_WIDTH: f64 = 190.0;
 const FONT_SIZE: f64 = 13.0;
 
 pub fn svg(conclusion: &Conclusion) -> String {
-    let names = conclusion
+    let name_widths = conclusion
         .design
         .settings
         .iter()
         .map(|setting| Font::plain(FONT_SIZE).width(&setting.name));
-    let left = 2.0 * MARGIN + names.fold(0.0, f64::max);
+    let left = 2.0 * MARGIN + name_widths.fold(0.0, f64::max);
     let title = &conclusion.design.title;
     let subtitle = report::provenance_line(conclusion);
     let mut builder = SvgBuilder::with_palette(ColourScheme::Light.paint());
@@ -49,7 +49,7 @@ pub fn svg(conclusion: &Conclusion) -> String {
     builder.finish([width.ceil(), top + ROW_HEIGHT], Colour::Panel, "en", title, &subtitle)
 }
 
-fn panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
+/*>>draw_panel*/ fn panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let text_style = TextStyle::new(FONT_SIZE, Colour::Text);
     builder.text(MARGIN, 0.0, text_style.bold(), &report::headline(comparison));
     let Some(axis) = Axis::from_estimates(comparison.rows.iter().map(|row| row.estimate)) else {

@@ -20,20 +20,20 @@ use switchyard::race::{Better, Estimate, Gaps, Percentiles, Unit, Work, shortfal
 const SEEDS_MIN: usize = 20;
 
 #[derive(Serialize)]
-pub struct Conclusion<'a> {
+/*>>SweepResult*/ pub struct Conclusion<'a> {
     pub design: &'a Design,
     /// The number of seeds used. It is lower than planned if the confidence intervals became narrow
     /// enough earlier.
     pub seeds: usize,
     pub comparisons: Vec<Comparison<'a>>,
     /// The number of trials with an unmet expectation.
-    pub unmet: usize,
+    /*>>unmet_trial_count*/ pub unmet: usize,
     /// A description of the first trial with an unmet expectation.
     pub first_unmet: Option<String>,
     /// The number of seeds with which each setting meets the expectations. Empty if the
     /// expectations disqualify no setting.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub met: Vec<usize>,
+    /*>>passing_seed_counts*/ pub met: Vec<usize>,
     /// The work totals of each setting that leaves too much work undone, and `None` for the other
     /// settings.
     pub shortfalls: Vec<Option<Work>>,
@@ -44,7 +44,7 @@ pub struct Conclusion<'a> {
 /// The rule for choosing a winner if no setting meets the expectations with every seed. If some
 /// setting does, those that do not can never win.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Expectations {
+/*>>ExpectationRule*/ pub enum Expectations {
     /// No setting wins.
     Required,
     /// The expectations are assumed to describe a different run, and any setting may win.
@@ -55,15 +55,14 @@ pub enum Expectations {
 #[derive(Serialize)]
 pub struct Comparison<'a> {
     /// The key of the metric.
-    pub figure: &'a str,
+    /*>>metric_key*/ pub figure: &'a str,
     pub unit: Unit,
     pub better: Better,
     /// Whether the metric is a utilisation that includes the CPU reserved by containers.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_reserved: bool,
-    /// The baseline setting: the one with the best mean among those eligible to win, or the first
-    /// of them if the metric has no better direction.
-    pub against: &'a str,
+    /*>>includes_reserved_cpu*/ pub is_reserved: bool,
+    /// The baseline setting: the one with the best mean among those eligible to win, or the first of them if the metric has no better direction. If none is eligible, the first setting is used.
+    /*>>baseline*/ pub against: &'a str,
     /// The baseline setting, if it is significantly better than every other eligible setting.
     pub winner: Option<&'a str>,
     pub rows: Vec<Row<'a>>,
@@ -77,11 +76,11 @@ pub struct Row<'a> {
     pub estimate: Option<Estimate>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub percentiles: Option<Percentiles>,
-    /// The difference from the baseline setting.
+    /// The paired difference from the baseline setting, or `None` for the baseline itself and if there is no finite difference.
     pub difference: Option<Estimate>,
     /// Whether the setting is disqualified on this metric, because it leaves too much work undone.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_barred: bool,
+    /*>>leaves_work_undone*/ pub is_barred: bool,
     /// Whether the setting is disqualified on all metrics, because it fails the expectations with
     /// some seed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -92,8 +91,7 @@ pub struct Row<'a> {
     pub gaps: Gaps,
 }
 
-/// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each 10 % above the
-/// last, so that the stopping point does not depend on threads, parts or interruptions.
+/// The rule for stopping a sweep early. It is evaluated at fixed seed counts, each about 10 % above the last, so that the stopping point does not depend on threads, parts or interruptions.
 pub struct StoppingRule<'a> {
     design: &'a Design,
     seeds: usize,
@@ -128,6 +126,7 @@ impl<'a> StoppingRule<'a> {
         None
     }
 
+    /// Returns whether the confidence interval of the first metric is narrow enough for `setting`.
     fn is_narrow(&self, trials: &Trials, setting: usize) -> bool {
         match (estimate(trials.values(setting, 0, self.seeds)), self.design.stop) {
             (Some(Estimate { mean, interval: Some([_, high]) }), Some(stop)) => {
@@ -140,8 +139,7 @@ impl<'a> StoppingRule<'a> {
     }
 }
 
-/// Computes the result of a sweep with [`Expectations::Required`], or returns `None` if trials are
-/// missing.
+/// Computes the result of a sweep with [`ExpectationRule::Required`], or returns `None` if trials are missing.
 pub fn from_trials<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
     from_trials_with(design, trials, Expectations::Required)
 }
@@ -215,8 +213,8 @@ fn compare<'a>(
         !is_disqualified(*setting) && !failing[*setting] && gaps[*setting].is_empty()
     });
     let best = means
-        .reduce(|best, next| if better.than(next.1, best.1) { next } else { best })
-        .map_or(0, |entry| entry.0);
+        .reduce(|best @ (_, best_mean), next @ (_, mean)| if better.than(mean, best_mean) { next } else { best })
+        .map_or(0, |(setting, _)| setting);
     let row = |(setting, setting_estimate): (usize, _)| Row {
         setting: &design.settings[setting].name,
         seeds: values(setting).flatten().count(),
@@ -292,8 +290,8 @@ impl Conclusion<'_> {
     pub fn save(&self, db: &mut Connection, sweep: i64) -> Result<()> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         transaction.execute_batch(WORK_TABLES)?;
-        let insert = |table, columns| {
-            rows::single_row_sql(&transaction, table, columns)
+        let insert = |table, column_count| {
+            rows::single_row_sql(&transaction, table, column_count)
                 .map(|into| format!("INSERT INTO {into}"))
         };
         let add_shortfall = insert("shortfalls", 3)?;

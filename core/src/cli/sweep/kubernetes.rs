@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 /// The maximum size of a ConfigMap that the API server accepts.
-const CONFIG_BYTES: usize = 1 << 20;
+/*>>CONFIG_MAP_BYTES_MAX*/ const CONFIG_BYTES: usize = 1 << 20;
 /// The number of retries for each part. A pod lost to a cluster disruption does not count.
 const RETRIES: u32 = 3;
 const NOBODY_UID: u32 = 65_534;

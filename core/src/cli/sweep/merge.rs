@@ -69,7 +69,8 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                     None => new_trials.push((index, trial)),
                     Some(existing_trial) if existing_trial.agrees_with(&trial) => {}
                     Some(_) => {
-                        let seed = design.seed(merged.replication_and_setting(index).0);
+                        let (replication, _) = merged.replication_and_setting(index);
+let seed = design.seed(replication);
                         bail!(
                             "a trial with seed {seed} has a different result here: expected parts of the same build"
                         );

@@ -10,7 +10,7 @@ use switchyard::view::View;
 use switchyard::world::World;
 
 pub enum Metric {
-    /// One of the standard metrics in `FIGURES`.
+    /// One of the standard metrics of `switchyard race`.
     Standard(&'static Figure),
     /// A metric identified by its name in `expect`.
     Expectation(String),
@@ -53,12 +53,11 @@ impl Metric {
         }
     }
 
-    pub fn plain_key(&self) -> &str {
+    /*>>preferred_key*/ pub fn plain_key(&self) -> &str {
         if let Self::Standard(definition) = self { definition.plain_key() } else { self.key() }
     }
 
-    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only
-    /// latencies, waits and failover times are known to be better when lower.
+    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only latency, turnaround, wait, response and failover times are known to be better when lower.
     pub fn unit_and_direction(&self) -> (Unit, Better) {
         let is_statistic = |name: &str| {
             [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
@@ -83,7 +82,7 @@ impl Metric {
         match self {
             Self::Standard(definition) => definition.disqualifies(shortfall),
             Self::Expectation(_) => {
-                shortfall.is_some() && self.unit_and_direction().1 == Better::Less
+                shortfall.is_some() && matches!(self.unit_and_direction(), (_, Better::Less))
             }
         }
     }

@@ -43,7 +43,7 @@ struct Plan {
 pub struct LoadedSweep {
     pub design: Design,
     /// The base scenario as YAML, with the plan's common overrides applied.
-    pub scenario: String,
+    /*>>scenario_yaml*/ pub scenario: String,
     /// The run configuration of each setting, in the order of `design.settings`.
     pub configs: Vec<RunConfig>,
     pub metrics: Vec<Metric>,
@@ -165,7 +165,7 @@ impl LoadedSweep {
 
 /// Expands the values of one varied field: either a range such as `5..9`, or a list that may
 /// contain such ranges.
-fn values(spec: &Value) -> Option<Vec<Value>> {
+/*>>expand_values*/ fn values(spec: &Value) -> Option<Vec<Value>> {
     let range = |value: &Value| {
         Some(
             race::expand_range(value.as_str()?)?
@@ -186,7 +186,7 @@ fn values(spec: &Value) -> Option<Vec<Value>> {
 }
 
 /// Returns every combination of the values in `vary`, with the last field changing fastest.
-fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
+/*>>expand_settings*/ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
     let axis = |(path, spec): &(String, Value)| {
         values(spec)
             .with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
@@ -223,13 +223,13 @@ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
 
 /// Builds a setting from field paths and values, with the same path syntax and naming as
 /// `switchyard race`.
-fn setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
+/*>>build_setting*/ fn setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
     let overrides: Vec<_> = overrides.map(|(path, value)| format!("{path}={value}")).collect();
     race::setting(&if overrides.is_empty() { "as-is".to_owned() } else { overrides.join(",") })
         .map_err(anyhow::Error::msg)
 }
 
-fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
+/*>>override_pairs*/ fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
     setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
 }
 
@@ -253,7 +253,7 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
 
 /// A map that preserves the order of its entries in the file.
 #[derive(Clone, Default)]
-struct Ordered<T>(Vec<(String, T)>);
+/*>>OrderedMap*/ struct Ordered<T>(Vec<(String, T)>);
 
 impl<T: Serialize> Serialize for Ordered<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

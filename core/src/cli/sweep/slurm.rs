@@ -46,7 +46,8 @@ pub(super) fn advance_job(
     }
     let missing = (0..trials.all.len()).filter(|index| trials.all[*index].is_none());
     let parts: BTreeSet<_> = missing
-        .map(|index| trials.replication_and_setting(index).0 % options.parts as usize + 1)
+        .map(|index| trials.replication_and_setting(index))
+.map(|(replication, _)| replication % options.parts as usize + 1)
         .collect();
     let array = ranges(&parts);
     let partitioning = (sweep.design.seeds, options.parts);
@@ -104,7 +105,7 @@ fn describe_log(folder: &Path, parts: &BTreeSet<usize>) -> String {
     }
 }
 
-fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
+/*>>sbatch_script*/ fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
     let limit = memory::limit_flag().map(|flag| format!(" {flag}")).unwrap_or_default();
     // Slurm expands patterns in the whole output path, including the folder, so redirect in the
     // shell if the folder has special characters. Otherwise prefer Slurm's log, which also records
@@ -130,7 +131,7 @@ exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "
 }
 
 /// Formats `numbers` as a list of ranges, such as `1-3,7`.
-fn ranges(numbers: &BTreeSet<usize>) -> String {
+/*>>format_ranges*/ fn ranges(numbers: &BTreeSet<usize>) -> String {
     let numbers: Vec<_> = numbers.iter().collect();
     let range = |run: &[&usize]| match run {
         [first, .., last] => format!("{first}-{last}"),

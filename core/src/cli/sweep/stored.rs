@@ -42,7 +42,7 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
 }
 
 /// Returns a text table of the sweeps in `db`, or an empty string if there are none.
-pub fn table(db: &Connection) -> Result<String> {
+/*>>format_sweeps*/ pub fn table(db: &Connection) -> Result<String> {
     let line = |StoredSweep { sweep, title, version, state, trials, planned }| {
         let title = if version == env!("CARGO_PKG_VERSION") {
             title
@@ -74,7 +74,7 @@ pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &s
     Ok(())
 }
 
-pub fn result(
+/*>>format_result*/ pub fn result(
     db: &Connection,
     number: u32,
     as_json: bool,

@@ -42,7 +42,7 @@ pub struct Trials {
 }
 
 /// Returns the number, design and scenario of each sweep in `db`.
-pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
+/*>>read_sweeps*/ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     let mut query = db.prepare("SELECT sweep, design, scenario FROM sweeps ORDER BY sweep")?;
     let read = |row: rusqlite::Result<(i64, String, String)>| {
         let (number, design, scenario) = row?;
@@ -68,7 +68,7 @@ pub fn find_sweep(
 
 impl Trials {
     /// Inserts the sweep into `db`, or updates its design, and returns its stored trials.
-    pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
+    /*>>register_and_read*/ pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let insert_target = rows::single_row_sql(&transaction, "sweeps", 4)?;
         let sweep = match find_sweep(&transaction, design, scenario)? {
@@ -181,7 +181,7 @@ impl Trials {
 
     /// Returns the number of seeds, among the first `seeds`, with which `setting` meets the
     /// expectations.
-    pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
+    /*>>passing_seed_count*/ pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
         let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds).flatten();
         trials.filter(|trial| trial.unmet_expectations.is_none()).count()
     }
@@ -207,10 +207,10 @@ impl Trials {
             .exists(params![self.sweep_number, self.key])?;
         ensure!(sweep_exists, "sweep {} was deleted meanwhile", self.sweep_number);
         transaction.execute_batch(WORK_TABLES)?;
-        let insert = |table, columns| {
+        let insert = |table, column_count| {
             transaction.prepare_cached(&format!(
                 "INSERT OR IGNORE INTO {}",
-                rows::single_row_sql(&transaction, table, columns)?
+                rows::single_row_sql(&transaction, table, column_count)?
             ))
         };
         let mut inserts =

@@ -21,14 +21,13 @@ use switchyard::world::World;
 /// The time for which results are collected into one transaction.
 const BATCH_WINDOW: Duration = Duration::from_millis(20);
 /// The maximum number of results queued for storing.
-const BACKLOG: usize = 4_096;
+/*>>BACKLOG_MAX*/ const BACKLOG: usize = 4_096;
 /// The number of simulation steps between checks for cancellation.
-const STEPS: u64 = 20_000;
+/*>>STEPS_PER_CHECK*/ const STEPS: u64 = 20_000;
 const THREADS_MAX: usize = 1_024;
 
-/// Runs and stores the missing trials of the sweep, or of one `part`. Returns the number of trials
-/// run.
-pub fn run(
+/// Runs and stores the missing trials of the sweep, or of one `part`. A whole sweep ends early once its stopping rule is met. Returns the number of trials stored.
+/*>>run_missing_trials*/ pub fn run(
     sweep: &LoadedSweep,
     trials: &mut Trials,
     db: &mut Connection,
@@ -46,7 +45,7 @@ pub fn run(
     let is_pending = |index: &usize| {
         trials.all[*index].is_none()
             && part
-                .is_none_or(|part| part.has_replication(trials.replication_and_setting(*index).0))
+                .is_none_or(|part| { let (replication, _) = trials.replication_and_setting(*index); part.has_replication(replication) })
     };
     let pending: Vec<_> = (0..design.trials())
         .filter(is_pending)

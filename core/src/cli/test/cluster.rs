@@ -53,7 +53,7 @@ pub struct ClusterSetup<'a> {
 pub struct Cluster<'a> {
     setup: ClusterSetup<'a>,
     cores: usize,
-    /// The number of lines and alarms so far.
+    /// The number of lines and timer wake-ups sent to the nodes so far.
     input_count: u64,
     /// The elapsed real time at which client operations began.
     operations_start: Option<Duration>,
@@ -110,8 +110,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Returns how far the machine has lagged behind during a real-time run. Must be called while
-    /// the nodes are still running.
+    /// Returns how far the machine has lagged behind during a real-time run, or `None` in virtual time and before client operations begin. Must be called while the nodes are still running.
     pub fn lag(&self) -> Option<Lag> {
         let length =
             self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
@@ -122,7 +121,7 @@ impl<'a> Cluster<'a> {
             .collect();
         let (total, count) = waits
             .iter()
-            .fold((0, 0), |sum, wait| (sum.0 + wait.total.as_micros() as u64, sum.1 + wait.count));
+            .fold((0, 0), |(total, count), wait| (total + wait.total.as_micros() as u64, count + wait.count));
         let mut lag = Lag::default();
         lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
         lag.mean_wait = clock::Duration(total / count.max(1));
@@ -156,7 +155,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    fn prepare(&mut self, now: Time, node: usize, seed: u64) {
+    /*>>prepare_command*/ fn prepare(&mut self, now: Time, node: usize, seed: u64) {
         let command =
             self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
         self.nodes[node].command = Some(command);
@@ -198,6 +197,7 @@ impl<'a> Cluster<'a> {
             member.process.as_mut().expect("the host tells nothing to a node that is down");
         match (line, member.uses_virtual_time) {
             (Some(line), false) => process.write(&[line]),
+            // Insert `now` as the first field, in place of the line's opening brace.
             (Some(line), true) => process.write(&[&format!("{{\"now\":{},", now.0), &line[1..]]),
             (None, _) => process.write(&[&format!("{{\"now\":{}}}", now.0)]),
         }
@@ -336,7 +336,7 @@ impl Nodes for Cluster<'_> {
 }
 
 /// Returns whether `line` is unterminated output with the node's `idle` message appended.
-fn runs_into_idle(line: &str) -> bool {
+/*>>has_idle_message_appended*/ fn runs_into_idle(line: &str) -> bool {
     line.contains("{\"idle\":") && serde_json::from_str::<Value>(line).is_err()
 }
 
@@ -354,7 +354,7 @@ impl ClusterNode {
         Ok(process.lines.pop_front())
     }
 
-    fn exchange(&mut self, node: usize, ready: ReadyPipes) -> Result<(), Abort> {
+    /*>>service_pipes*/ fn exchange(&mut self, node: usize, ready: ReadyPipes) -> Result<(), Abort> {
         let exchanged =
             self.process.as_mut().map_or(Ok(()), |process| process.exchange(ready, &mut self.log));
         exchanged.map_err(|reason| self.abort(node, reason))

@@ -17,8 +17,8 @@ const TAIL_LINES: usize = 32;
 pub struct NodeLog {
     file: Option<File>,
     /// The node's name, if its log is copied to the console.
-    console: Option<String>,
-    length: usize,
+    /*>>console_prefix*/ console: Option<String>,
+    /*>>written_bytes*/ length: usize,
     /// The end of the log. Invariant: it is at most twice [`TAIL_BYTES`] long.
     tail: Vec<u8>,
 }

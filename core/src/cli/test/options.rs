@@ -167,7 +167,8 @@ impl Options {
 
     /// Returns a note if an argument for the tested program was probably meant as a flag, such as
     /// one with an en dash.
-    pub fn misplaced_flag(&self) -> Option<String> {
+    /*>>misplaced_flag_note*/ pub fn misplaced_flag(&self) -> Option<String> {
+        // Unicode's hyphens and dashes, and the minus sign.
         let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
         let is_stray = |argument: &&str| {
             argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument)
@@ -220,7 +221,8 @@ fn name_parser<T: Copy + Send + Sync>(
 ) -> impl TypedValueParser<Value = T> {
     let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
     names.map(|name| {
-        table.iter().find(|(candidate, _)| *candidate == name).expect("clap has checked the name").1
+        let (_, value) = table.iter().find(|(candidate, _)| *candidate == name).expect("clap has checked the name");
+*value
     })
 }
 

@@ -8,12 +8,13 @@ use std::process::Command;
 use std::{env, fs};
 use tempfile::TempDir;
 
+// The file name and source of each shim.
 const PYTHON: (&str, &str) = ("sitecustomize.py", include_str!("preload/sitecustomize.py"));
 const NODE: (&str, &str) = ("preload.cjs", include_str!("preload/preload.cjs"));
 const WASI: (&str, &str) = ("wasi.cjs", include_str!("preload/wasi.cjs"));
 
 /// A temporary folder that holds the Python, Node.js and WASI shims.
-pub struct Preloads(TempDir);
+/*>>VirtualTimeShims*/ pub struct Preloads(TempDir);
 
 /// Creates a temporary folder, which is removed on drop.
 pub fn scratch_folder() -> Result<TempDir> {
@@ -22,7 +23,7 @@ pub fn scratch_folder() -> Result<TempDir> {
 }
 
 impl Preloads {
-    pub fn write() -> Result<Self> {
+    /*>>write_to_temp_folder*/ pub fn write() -> Result<Self> {
         let folder = scratch_folder()?;
         let written = [PYTHON, NODE, WASI]
             .iter()
@@ -40,8 +41,8 @@ impl Preloads {
             );
             value
         };
-        let script =
-            self.0.path().join(NODE.0).to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
+        let (shim_name, _) = NODE;
+let script = self.0.path().join(shim_name).to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
         command
             .env("PYTHONPATH", prepend_to_env("PYTHONPATH", self.0.path().into(), ":"))
             .env("PYTHONHASHSEED", (seed as u32).to_string())
@@ -51,9 +52,10 @@ impl Preloads {
             );
     }
 
-    pub fn wasi_host(&self, module: &Path) -> Command {
+    /*>>wasi_host_command*/ pub fn wasi_host(&self, module: &Path) -> Command {
         let mut command = Command::new("node");
-        command.arg("--no-warnings").arg(self.0.path().join(WASI.0)).arg(module);
+        let (shim_name, _) = WASI;
+command.arg("--no-warnings").arg(self.0.path().join(shim_name)).arg(module);
         command
     }
 }

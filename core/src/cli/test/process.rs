@@ -17,7 +17,7 @@ const LINE_MAX: usize = 4_000_000;
 /// The maximum number of input bytes that a node may leave unread.
 const UNREAD_MAX: usize = 32_000_000;
 /// The maximum number of bytes per read, which is the capacity of a pipe on Linux.
-const CHUNK: usize = 65_536;
+/*>>CHUNK_BYTES*/ const CHUNK: usize = 65_536;
 /// The time in milliseconds to wait for a process to exit after its output has ended.
 const EXIT_WAIT_MS: u32 = 2_000;
 
@@ -88,6 +88,7 @@ impl Process {
         Ok(process)
     }
 
+    /// Returns the descriptors of standard input, output and error. A closed pipe has -1, which `poll` ignores.
     fn descriptors(&self) -> [i32; 3] {
         let stdout = self.stdout.as_ref();
         let stderr = self.stderr.as_ref();
@@ -99,7 +100,7 @@ impl Process {
     }
 
     /// Queues the concatenated `parts` as one line, and writes as much as the pipe accepts.
-    pub fn write(&mut self, parts: &[&str]) -> Result<(), String> {
+    /*>>write_line*/ pub fn write(&mut self, parts: &[&str]) -> Result<(), String> {
         parts.iter().chain(&["\n"]).for_each(|part| self.unwritten.extend(part.as_bytes()));
         self.flush();
         if self.unwritten.len() > UNREAD_MAX {
@@ -122,7 +123,7 @@ impl Process {
     }
 
     /// Writes to or reads from each pipe that [`poll`] reported as ready.
-    pub fn exchange(
+    /*>>service_pipes*/ pub fn exchange(
         &mut self,
         ReadyPipes { stdin, stdout, stderr }: ReadyPipes,
         log: &mut NodeLog,
@@ -162,7 +163,7 @@ impl Process {
     }
 
     /// Returns a description of how the process ended, or `None` if it is still running.
-    pub fn exit_status(&mut self) -> Option<String> {
+    /*>>exit_description*/ pub fn exit_status(&mut self) -> Option<String> {
         let status = self.child.try_wait().ok()??;
         Some(
             status.code().map_or(format!("was ended by {status}"), |code| {
@@ -217,8 +218,7 @@ fn read(pipe: &mut Option<impl Read>, consume: impl FnOnce(&[u8])) {
     });
 }
 
-/// Waits until a pipe of one of the `processes` is ready or the wait times out, and returns the
-/// ready pipes of each process.
+/// Waits until a pipe of one of the `processes` is ready, for at most `timeout` and never longer than a second. Returns the ready pipes of each process.
 pub fn poll<'p>(
     processes: impl Iterator<Item = &'p Process>,
     timeout: Duration,

@@ -95,7 +95,7 @@ fn is_executable(path: &Path) -> bool {
     fs::metadata(path).is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
 }
 
-fn on_path(name: &Path) -> Option<PathBuf> {
+/*>>find_on_path*/ fn on_path(name: &Path) -> Option<PathBuf> {
     let folders = env::var_os("PATH").filter(|_| name.parent() == Some("".as_ref()))?;
     std::path::absolute(
         env::split_paths(&folders)

@@ -11,7 +11,7 @@ const INTERVAL_S: u64 = 5;
 pub struct Progress {
     stopwatch: Stopwatch,
     /// The index of the latest interval for which a line was printed.
-    shown: AtomicU64,
+    /*>>last_printed_interval*/ shown: AtomicU64,
 }
 
 impl Progress {

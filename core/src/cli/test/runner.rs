@@ -19,7 +19,7 @@ pub struct ProgramRunner {
     pub program: Program,
     /// The clock mode. `Auto` changes permanently to `Real` if virtual time fails.
     pub clock: Clock,
-    pub copies_logs: bool,
+    /*>>copies_logs_to_console*/ pub copies_logs: bool,
     pub progress: Option<Progress>,
 }
 
@@ -42,7 +42,7 @@ impl ProgramRunner {
     /// time, calls `on_fallback` with the reason. If `check_determinism` is set, a second,
     /// concurrent run checks that the seed reproduces the run. The nodes' logs are written to the
     /// folder `logs`.
-    pub fn play(
+    /*>>run_with_fallback*/ pub fn play(
         &mut self,
         (test, script): (&Test, &Script),
         logs: Option<&Path>,
@@ -74,7 +74,7 @@ impl ProgramRunner {
 
     /// Returns a note if the program cannot handle two lines that arrive in one read. That happens
     /// in real time, but never in virtual time.
-    pub fn try_two_lines(&self, test: &Test) -> Result<Option<String>> {
+    /*>>check_line_splitting*/ pub fn try_two_lines(&self, test: &Test) -> Result<Option<String>> {
         if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
             return Ok(None);
         }
@@ -161,6 +161,7 @@ impl ProgramRunner {
             .filter(|_| clock != Clock::Real)
             .filter(needs_real_time)
             .map(describe_abort);
+        // Report at most three silent nodes, because each note quotes a log.
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let name = &test.nodes[node];
             let log = cluster.nodes[node].log.tail_section();

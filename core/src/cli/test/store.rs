@@ -18,8 +18,8 @@ impl RunFolder {
     /// Creates a folder for a new run and points the `current` symbolic link at it.
     pub fn create(store: &Path, workload: &str) -> Result<Self> {
         let stamp = timestamp(wall_clock::seconds_since_1970());
-        let failure = || format!("{} cannot be written", store.display());
-        fs::create_dir_all(store.join(workload)).with_context(failure)?;
+        let error_context = || format!("{} cannot be written", store.display());
+        fs::create_dir_all(store.join(workload)).with_context(error_context)?;
         let mut name = Path::new(workload).join(&stamp);
         for number in 2.. {
             match fs::create_dir(store.join(&name)) {
@@ -27,13 +27,13 @@ impl RunFolder {
                     name.set_file_name(format!("{stamp}-{number}"))
                 }
                 created => {
-                    created.with_context(failure)?;
+                    created.with_context(error_context)?;
                     break;
                 }
             }
         }
         let folder = Self { store: store.to_owned(), name };
-        fs::create_dir(folder.logs_path()).with_context(failure)?;
+        fs::create_dir(folder.logs_path()).with_context(error_context)?;
         folder.link("current");
         Ok(folder)
     }
@@ -63,6 +63,7 @@ impl RunFolder {
         write("script.json", &run.script.to_json())?;
         write("jepsen.log", console)?;
         write("recording.json", &run.recording(reason).to_json())?;
+        // The diagram gets 120 pixels per node.
         let width = (120 * run.test.nodes.len() as u32).clamp(960, 2_400);
         let options =
             Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
@@ -91,8 +92,8 @@ fn timestamp(seconds: u64) -> String {
     loop {
         let is_leap =
             year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-        let length = [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
-        if days < length {
+        let days_in_month = [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
+        if days < days_in_month {
             let hour = seconds / 3_600 % 24;
             let minute = seconds / 60 % 60;
             let second = seconds % 60;
@@ -102,7 +103,7 @@ fn timestamp(seconds: u64) -> String {
                 days + 1
             );
         }
-        days -= length;
+        days -= days_in_month;
         year += month as u64 / 11;
         month = (month + 1) % 12;
     }

@@ -106,13 +106,15 @@ fn panel((index, (title, unit, queries)): (usize, &Panel)) -> Value {
             "interval": SCRAPE_INTERVAL,
         })
     };
-    json!({
+    let (first_query, _) = queries[0];
+// Grafana's grid is 24 units wide, so a row holds three panels.
+json!({
         "id": index + 1,
         "type": "timeseries",
         "title": title,
         "datasource": {"type": "prometheus", "uid": "${datasource}"},
         "gridPos": {"x": index % 3 * 8, "y": index / 3 * 8, "w": 8, "h": 8},
-        "fieldConfig": {"defaults": {"unit": unit, "min": 0, "noValue": empty_text(queries[0].0)}, "overrides": []},
+        "fieldConfig": {"defaults": {"unit": unit, "min": 0, "noValue": empty_text(first_query)}, "overrides": []},
         "targets": ('A'..).zip(*queries).map(target).collect::<Value>(),
     })
 }

@@ -59,9 +59,9 @@ const fn summary(
     MetricFamily { name, kind: "summary", help, source: Source::View(samples) }
 }
 
-pub const INFO: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
+/*>>RUN_INFO_FAMILY*/ pub const INFO: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
 
-pub const FAMILIES: &[MetricFamily] = &[
+/*>>METRIC_FAMILIES*/ pub const FAMILIES: &[MetricFamily] = &[
     gauge("simulated_seconds", "Simulated time.", |view| single_sample(view.now.as_secs_f64())),
     counter("tasks_arrived", "Tasks that clients sent.", |view| {
         single_sample(view.tally.arrived as f64)
@@ -99,6 +99,7 @@ pub const FAMILIES: &[MetricFamily] = &[
     gauge(
         "worker_cpu_usage_ratio",
         "The share of the worker's processors that is in use.",
+        // Resource 0 is the CPU.
         |view| by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0)),
     ),
     worker_counter(

@@ -14,8 +14,7 @@ const POINTS_MAX: usize = 5_000_000;
 
 pub struct MetricsHistory {
     interval: Duration,
-    /// The times of the samples. All are multiples of `interval` except the last, which is the end
-    /// of the run rounded up to a millisecond.
+    /// The times of the samples. All are multiples of `interval`, except that of the final sample, which is the end of the run rounded up to a millisecond.
     sample_times: Vec<Time>,
     /// The points of each series, indexed by metric family and then by the name's suffix, such as
     /// its labels.
@@ -29,11 +28,11 @@ impl MetricsHistory {
         Self { interval, sample_times: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
     }
 
-    pub fn next_sample(&self) -> Time {
+    /*>>next_sample_time*/ pub fn next_sample(&self) -> Time {
         Time(self.interval.0.saturating_mul(self.sample_times.len() as u64))
     }
 
-    pub fn add(&mut self, world: &World) {
+    /*>>add_sample*/ pub fn add(&mut self, world: &World) {
         let points: usize = self.series.iter().flat_map(BTreeMap::values).map(Vec::len).sum();
         // Thin out only at an even sample count, so that the new sample falls on the doubled
         // interval.
@@ -46,7 +45,7 @@ impl MetricsHistory {
             self.series
                 .iter_mut()
                 .flat_map(BTreeMap::values_mut)
-                .for_each(|points| points.retain(|point| is_retained(point.0)));
+                .for_each(|points| points.retain(|(at, _)| is_retained(*at)));
         }
         let view = world.view();
         let at = Time(world.now().0.next_multiple_of(1_000));
@@ -56,7 +55,7 @@ impl MetricsHistory {
         for (family, series) in FAMILIES.iter().zip(&mut self.series) {
             for (suffix, value) in family.samples(world, &view) {
                 let points = series.entry(suffix).or_default();
-                points.pop_if(|last| last.0 == at);
+                points.pop_if(|(last_at, _)| *last_at == at);
                 points.push((at, value));
             }
         }
@@ -83,7 +82,7 @@ impl MetricsHistory {
             if family.kind == "summary" {
                 // The quantiles, sum and count with one timestamp form one point, so they must be
                 // adjacent.
-                lines.sort_by_key(|(_, point)| point.0);
+                lines.sort_by_key(|(_, (at, _))| *at);
             }
             let name = family.sample_name();
             for (suffix, (at, value)) in lines {

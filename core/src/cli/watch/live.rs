@@ -15,13 +15,13 @@ use std::time::Duration;
 use switchyard::clock::Time;
 
 /// The real time between two samples, in microseconds.
-const REFRESH: f64 = 50_000.0;
+/*>>SAMPLE_INTERVAL_MICROS*/ const REFRESH: f64 = 50_000.0;
 /// The number of connections served concurrently.
-const SERVERS: usize = 4;
+/*>>SERVER_THREADS*/ const SERVERS: usize = 4;
 /// The maximum time that a connection may be idle.
 const READ_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum length of a request.
-const REQUEST_BYTES: u64 = 16_384;
+/*>>REQUEST_BYTES_MAX*/ const REQUEST_BYTES: u64 = 16_384;
 
 pub struct MetricsServer {
     latest: Arc<Mutex<String>>,
@@ -62,7 +62,7 @@ impl MetricsServer {
         })
     }
 
-    pub fn next_sample(&self) -> Time {
+    /*>>next_sample_time*/ pub fn next_sample(&self) -> Time {
         Time((self.sample_count as f64 * REFRESH * self.speed) as u64)
     }
 

@@ -27,7 +27,7 @@ const TASK_TAG: u64 = 2;
 const FIRST_ATTEMPT_TAG: u64 = 3;
 
 #[derive(Default)]
-pub struct Traces {
+/*>>OtlpTraces*/ pub struct Traces {
     task_tracker: Lives,
     tasks: Vec<Life>,
     requests: BTreeMap<RequestId, Request>,
@@ -99,7 +99,8 @@ impl Sink for Traces {
 }
 
 impl Traces {
-    pub fn learn_names(&mut self, world: &World) {
+    /// Collects the tasks that have ended, while `world` still retains their names.
+    /*>>collect_ended_tasks*/ pub fn learn_names(&mut self, world: &World) {
         self.tasks.extend(self.task_tracker.take_ended(world));
     }
 

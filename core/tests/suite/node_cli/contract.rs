@@ -50,6 +50,7 @@ fn a_duplicate_of_a_forwarded_write_is_not_applied() {
 #[test]
 fn waiting_requests_are_bounded_and_time_out() {
     let mut cluster = Cluster::with_leader("");
+    // A node holds at most 1,024 requests. Error code 11 means unavailable, and 0 a timeout.
     for id in 0..1_024 {
         cluster.deliver(request(FOLLOWER, id, read(1)));
     }
@@ -119,7 +120,7 @@ impl Cluster {
     }
 
     /// Delivers the messages and all that follow from them, and returns the replies to the client.
-    fn settle(&mut self, messages: Vec<Value>) -> Vec<Value> {
+    /*>>deliver_until_idle*/ fn settle(&mut self, messages: Vec<Value>) -> Vec<Value> {
         let mut queue = VecDeque::from(messages);
         let mut replies = Vec::new();
         while let Some(mut message) = queue.pop_front() {

@@ -7,6 +7,7 @@ use serde_json::json;
 
 #[test]
 fn each_request_gets_its_result_or_its_error_code() {
+    // Maelstrom's error codes: 10 not supported, 12 malformed, 20 no such key, 22 precondition failed.
     let cases = [
         (read(1), "code", json!(20)),
         (json!({"type": "write", "key": 1, "value": null}), "type", json!("write_ok")),

@@ -124,8 +124,8 @@ impl Cluster {
         panic!("no node answers");
     }
 
-    /// Sends a request, and retries while the cluster is unavailable.
-    fn call(&mut self, body: &Value) -> Value {
+    /// Sends a request, and retries after a timeout (error code 0) or while the cluster is unavailable (11).
+    /*>>request_with_retries*/ fn call(&mut self, body: &Value) -> Value {
         for _ in 0..ATTEMPTS_MAX {
             self.nodes[0].send(&request(0, 0, body.clone()));
             let reply = self.next_reply();

@@ -10,7 +10,7 @@ use std::thread;
 use std::time::Duration;
 
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
-pub const NAMES: [&str; 3] = ["n0", "n1", "n2"];
+/*>>NODE_NAMES*/ pub const NAMES: [&str; 3] = ["n0", "n1", "n2"];
 /// The time without node output after which a test fails.
 pub const HANG_TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -23,7 +23,7 @@ pub fn empty_folder() -> PathBuf {
     path
 }
 
-pub fn command(folder: &Path, flags: &str) -> Command {
+/*>>node_command*/ pub fn command(folder: &Path, flags: &str) -> Command {
     let mut command = Command::new(PROGRAM);
     command.args(["node", "--data-dir", "."]).args(flags.split_whitespace()).current_dir(folder);
     command
@@ -34,7 +34,7 @@ pub fn request(node: usize, id: u64, mut body: Value) -> Value {
     json!({"src": "c1", "dest": NAMES[node], "body": body})
 }
 
-pub fn init(node: usize, node_count: usize) -> Value {
+/*>>init_request*/ pub fn init(node: usize, node_count: usize) -> Value {
     request(
         node,
         0,
@@ -42,11 +42,11 @@ pub fn init(node: usize, node_count: usize) -> Value {
     )
 }
 
-pub fn write(key: u64, value: u64) -> Value {
+/*>>write_body*/ pub fn write(key: u64, value: u64) -> Value {
     json!({"type": "write", "key": key, "value": value})
 }
 
-pub fn read(key: u64) -> Value {
+/*>>read_body*/ pub fn read(key: u64) -> Value {
     json!({"type": "read", "key": key})
 }
 
@@ -60,7 +60,7 @@ pub fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "{part:?} is not in:\n{text}");
 }
 
-pub struct Finished {
+/*>>NodeOutput*/ pub struct Finished {
     pub code: Option<i32>,
     /// The bodies of the replies, sorted by the ids of their requests.
     pub replies: Vec<Value>,
@@ -83,7 +83,7 @@ pub fn run_with_input(folder: &Path, flags: &str, input: &[u8]) -> Finished {
 }
 
 /// Runs a cluster of one node. Reply 0 answers `init`, and the others answer `bodies`.
-pub fn run_single(folder: &Path, flags: &str, bodies: &[Value]) -> Finished {
+/*>>run_single_node*/ pub fn run_single(folder: &Path, flags: &str, bodies: &[Value]) -> Finished {
     let mut lines = vec![init(0, 1).to_string()];
     lines.extend((1..).zip(bodies).map(|(id, body)| request(0, id, body.clone()).to_string()));
     run_with_input(folder, flags, lines.join("\n").as_bytes())

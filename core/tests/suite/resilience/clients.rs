@@ -11,7 +11,7 @@ use switchyard::trace::{EventKind, Incident};
 
 /// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker
 /// simultaneously.
-fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
+/*>>burst_scenario*/ fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
     parse(&format!(
         "nodes: [{{}}]\nworkload: [{{tasks: [{}]}}]\npolicies: {{{policies}}}\n{rest}",
         ["{work: 100ms}"].repeat(requests).join(", ")

@@ -6,13 +6,13 @@ use switchyard::policy::Family as _;
 use switchyard::scenario::Scenario;
 use switchyard::trace::{EventKind, Incident};
 
-fn cluster(detect: &str, script: &str) -> Scenario {
+/*>>five_worker_scenario*/ fn cluster(detect: &str, script: &str) -> Scenario {
     parse(&format!(
         "until: 120s\nnodes: [{{count: 5}}]\npolicies: {{detect: {detect}}}\nnetwork: {{latency: {{fixed: 5ms}}}}\nscript: [{script}]"
     ))
 }
 
-fn verdicts(scenario: &Scenario) -> Vec<String> {
+/*>>detector_transitions*/ fn verdicts(scenario: &Scenario) -> Vec<String> {
     let trace = trace(scenario);
     let transitions = trace.iter().filter_map(|event| match event.kind {
         EventKind::NodeDown { node, .. } => Some(format!("{node} down")),

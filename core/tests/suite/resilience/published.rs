@@ -56,7 +56,8 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
             .collect();
         let [outage, goodput] =
             [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
-        let recovered_count = runs.iter().filter(|run| run[0] >= 5.0).count();
+        // A run has recovered if its last outage was at least 5 s ago.
+        let recovered_count = runs.iter().filter(|[time_since_outage, ..]| *time_since_outage >= 5.0).count();
         println!("{lane}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
         assert!(recovered_count == recovered, "{lane}");
         assert!((f64::from(min_outage)..=f64::from(max_outage)).contains(&outage), "{lane}");
@@ -127,6 +128,7 @@ fn retry_amplification_across_layers_matches_the_formula() {
   - {arrivals: {poisson: {rate: 10}}, service: {fixed: 1ms}, limit: 30000, calls: db, retry: {fixed: {attempts: 2}}}
   - {class: db, service: {fixed: 1ms}, retry: {fixed: {attempts: 3}}}",
     );
+    // A call takes 1.75 attempts on average and fails with probability 1/8, after which it is made once more. That gives 1.75 × 1.125 attempts and (1/8)² failures per request.
     let [calls, failed] = final_metrics(&scenario, ["layers.db.attempts", "failures.downstream"]);
     assert_near("calls", calls / 30_000.0, 1.968_75, 0.015);
     assert_near("failed", failed / 30_000.0, 0.015_625, 0.15);

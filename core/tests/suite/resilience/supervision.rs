@@ -36,9 +36,12 @@ fn budgets_keep_healing_from_doing_harm() {
     };
     let [few, half, all] = ["20", "50", "100"]
         .map(|percent| final_metrics(&limited(percent), ["clients.failed", "failures.ejected"]));
-    assert!(4.0 * few[0] < half[0], "{few:?} {half:?} {all:?}");
-    assert!(half[1] == 0.0, "{few:?} {half:?} {all:?}");
-    assert!(all[1] > 200.0, "{few:?} {half:?} {all:?}");
+    let [few_failed, _] = few;
+let [half_failed, half_ejected] = half;
+let [_, all_ejected] = all;
+assert!(4.0 * few_failed < half_failed, "{few:?} {half:?} {all:?}");
+    assert!(half_ejected == 0.0, "{few:?} {half:?} {all:?}");
+    assert!(all_ejected > 200.0, "{few:?} {half:?} {all:?}");
 }
 
 #[test]

@@ -5,13 +5,13 @@ use std::fs;
 use std::process::Command;
 use switchyard_support::scope::{cases, has_program, is_all};
 
-fn python(name: &str) -> String {
+/*>>python_example*/ fn python(name: &str) -> String {
     format!("{EXAMPLES}/python/{name}.py")
 }
 
 /// Runs the first `rows` rows of the manual's table of example nodes. The time limit is shortened
 /// unless the full suite (`--all`) is running.
-fn table(rows: usize, program: impl Fn(&str) -> String) {
+/*>>check_example_table*/ fn table(rows: usize, program: impl Fn(&str) -> String) {
     let folder = Folder::new();
     let table = fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap();
     for row in table.lines().skip(2).take(rows) {

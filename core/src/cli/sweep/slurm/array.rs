@@ -16,11 +16,11 @@ const OVERRIDES: [&str; 5] =
 /// A record of a sweep's latest job array, stored in the folder of its parts until the array has
 /// ended.
 #[derive(Serialize, Deserialize)]
-pub struct Submitted {
+/*>>SubmittedJob*/ pub struct Submitted {
     /// The job ID as `sbatch --parsable` prints it: `ID` or `ID;CLUSTER`.
     pub job: String,
     /// The plan's number of seeds and the number of parts that they were split into.
-    pub cut: (u32, u32),
+    /*>>partitioning*/ pub cut: (u32, u32),
     /// The number of trials that were complete before the array was submitted.
     pub trials: usize,
 }
@@ -35,7 +35,7 @@ impl Submitted {
     }
 
     /// Deletes the record in `folder`, because Slurm eventually reuses job IDs.
-    pub fn forget(folder: &Path) {
+    /*>>delete_record*/ pub fn forget(folder: &Path) {
         let _ = fs::remove_file(folder.join(FILE));
     }
 }
@@ -63,7 +63,7 @@ pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<u
     Ok(call(&mut squeue)?.lines().filter(is_ours).count())
 }
 
-/// Submits `script` and returns the job ID in the format of [`Submitted::job`].
+/// Submits `script` and returns the job ID in the format of [`SubmittedJob::job`].
 pub fn submit(script: &Path, folder: &Path) -> Result<String> {
     let mut sbatch = Command::new("sbatch");
     sbatch.arg("--parsable").arg(script).current_dir(folder);
@@ -81,7 +81,7 @@ pub fn submit(script: &Path, folder: &Path) -> Result<String> {
     Ok(stdout.lines().next_back().unwrap_or_default().to_owned())
 }
 
-fn call(command: &mut Command) -> Result<String> {
+/*>>run_for_stdout*/ fn call(command: &mut Command) -> Result<String> {
     let program = command.get_program().display().to_string();
     let output = command
         .output()
