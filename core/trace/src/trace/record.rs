@@ -10,7 +10,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 
 /// The number of events in a full chunk.
-const CHUNK: usize = 2_048;
+/*>>CHUNK_LEN*/ const CHUNK: usize = 2_048;
 
 /// The newest events of a run, a bounded number of them.
 #[derive(Clone, Debug)]
@@ -64,7 +64,7 @@ impl Trace {
     }
 
     /// Returns the sequence number of the oldest retained event.
-    pub fn first(&self) -> Seq {
+    /*>>first_seq*/ pub fn first(&self) -> Seq {
         if self.is_empty() { Seq(0) } else { self.at(0).seq }
     }
 
@@ -102,7 +102,7 @@ impl Trace {
 
     /// Returns the sequence number of the first retained event at or after `at`, or one past the
     /// last if there is none.
-    pub fn first_at(&self, at: Time) -> Seq {
+    /*>>first_seq_at_or_after*/ pub fn first_at(&self, at: Time) -> Seq {
         let mut low = 0;
         let mut high = self.len();
         while low < high {
@@ -159,7 +159,7 @@ impl Trace {
 
     /// Moves the open chunk to the full ones and starts a new one.
     #[cold]
-    fn close(&mut self) {
+    /*>>close_chunk*/ fn close(&mut self) {
         // The dropped chunk is reused unless a clone shares it.
         let evicted = (self.skipped >= CHUNK).then(|| self.full.pop_front()).flatten();
         if evicted.is_some() {

@@ -61,7 +61,7 @@ impl Sink for Discard {
 #[doc(hidden)]
 pub struct AnySink<'a> {
     /// Whether the sink uses events.
-    pub on: bool,
+    /*>>is_enabled*/ pub on: bool,
     target: Target<'a>,
 }
 
