@@ -2,7 +2,7 @@
 //!
 //! An expectation names a metric by its path into the [`crate::view`], or states a condition
 //! ([`switchyard_trace::predicate`]), which is 1 when true and 0 when false, and gives bounds for
-//! the value. `scenario/figure.rs` validates the names, and [`METRICS`] has their labels and units.
+//! the value. `core/scenario/src/metric.rs` validates the names, and [`METRICS`] has their labels and units.
 
 mod metrics;
 
@@ -19,7 +19,7 @@ use switchyard_trace::predicate::{ExpectationTarget, Facts, Predicate, released_
 /// An expectation together with the value that the run produced for it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Claim {
+/*>>ExpectationResult*/ pub struct Claim {
     /// The name of the metric, or the text of the condition.
     pub name: String,
     /// The bounds within which the value must lie.
@@ -40,7 +40,7 @@ impl Claim {
     }
 }
 
-/// Formats the claim as in `leaders elected: 3, expected 3`.
+/// Formats the result as in `leaders elected: 3, expected 3`.
 impl fmt::Display for Claim {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Bounds { min, max } = self.bounds;
@@ -73,7 +73,7 @@ impl fmt::Display for Claim {
 
 /// Checks every expectation of `scenario` against `view` and `facts`, which usually describe the
 /// end of the run.
-pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
+/*>>check_expectations*/ pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
     let claim = |(name, bounds): (&String, &Bounds)| Claim {
         name: name.clone(),
         bounds: *bounds,
@@ -84,7 +84,7 @@ pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim>
 
 /// Returns the [`value`] of a metric or condition, or `None` for a statistic without samples.
 #[doc(hidden)]
-pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
+/*>>measured_value*/ pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)))
 }
 
@@ -130,13 +130,13 @@ fn has_no_samples(view: &View, key: &str) -> bool {
 }
 
 /// Returns the value of the metric or condition that an expectation names.
-pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
+/*>>expectation_value*/ pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     metric_value(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
 }
 
 /// Returns the unit of a metric, or `None` for anything else that an expectation may name.
 #[doc(hidden)]
-pub fn unit(name: &str) -> Option<Unit> {
+/*>>metric_unit*/ pub fn unit(name: &str) -> Option<Unit> {
     metrics::describe(&released_name(name)).map(|(_, unit)| unit)
 }
 
@@ -204,7 +204,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
             number_at_path(&sources.copied().reduce(LayerFigures::merged)?, metric)
         }
         "failures" => {
-            let (reason, _) = Failure::ALL.into_iter().find(|entry| entry.1 == rest)?;
+            let (reason, _) = Failure::ALL.into_iter().find(|(_, label)| *label == rest)?;
             Some(
                 view.metrics
                     .clients()?

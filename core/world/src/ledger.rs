@@ -46,7 +46,7 @@ use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp, Term};
 use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
 /// The number of most recent tasks whose records are kept even after the tasks have ended.
-pub const RETAINED: usize = 1_024;
+/*>>RETAINED_TASK_RECORDS*/ pub const RETAINED: usize = 1_024;
 
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -92,7 +92,7 @@ impl Ledger {
 
     /// Replaces the session table with one that holds up to `capacity` sessions, and opens those in
     /// `open`.
-    pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
+    /*>>reset_sessions*/ pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
         self.sessions = Sessions::new(capacity);
         for session in open {
             self.sessions.open(session);
@@ -101,7 +101,7 @@ impl Ledger {
 
     /// Applies the client command at log position `index`, unless it was applied before.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
+    /*>>apply_client_command*/ pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
         match self.sessions.admit(stamp) {
             Admission::Fresh => {}
             Admission::Duplicate(_) => return Outcome::Repeated,
@@ -121,7 +121,7 @@ impl Ledger {
     }
 
     /// Returns the number of open sessions.
-    pub fn sessions(&self) -> usize {
+    /*>>session_count*/ pub fn sessions(&self) -> usize {
         self.sessions.len()
     }
 
@@ -276,7 +276,7 @@ impl Ledger {
     /// Returns the task's current attempt number if `command` is a report whose attempt can never
     /// be current again.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn fences(&self, command: &Command) -> Option<u32> {
+    /*>>fencing_attempt*/ pub fn fences(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) =
             *command
         else {
@@ -301,7 +301,7 @@ impl Ledger {
     }
 
     /// Returns the simulated size of a snapshot of the ledger, in bytes.
-    pub fn bytes(&self) -> u64 {
+    /*>>snapshot_bytes*/ pub fn bytes(&self) -> u64 {
         const SESSION_BYTES: usize = 16;
         const REPLY_BYTES: usize = 12;
         const TASK_BYTES: usize = 32;
@@ -328,7 +328,7 @@ impl Ledger {
     }
 
     /// Returns every task that is waiting or assigned, oldest first.
-    pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
+    /*>>open_tasks*/ pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
         let is_open = |record: &Record| {
             matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned))
         };

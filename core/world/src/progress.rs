@@ -54,11 +54,11 @@ pub struct Progress {
     pub reads: u64,
 }
 
-/// The tasks that have arrived and not ended.
+/// The tasks that have arrived and not ended, with the reason and the liveness verdict.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
-pub struct Unfinished {
+/*>>UnfinishedWork*/ pub struct Unfinished {
     /// The number of unfinished tasks. It excludes periodic jobs that are released as the run ends,
     /// so it may be 0.
     pub tasks: u64,

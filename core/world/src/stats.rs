@@ -31,10 +31,10 @@ pub use self::TrendBuilder as Gatherer;
 
 /// The number of samples per class that are kept individually before they are moved into
 /// histograms.
-pub const EXACT: usize = 1_024;
+/*>>MAX_EXACT_SAMPLES*/ pub const EXACT: usize = 1_024;
 
 /// The initial bucket width of time series.
-const FIRST_WIDTH: Duration = Duration(10_000);
+/*>>INITIAL_BUCKET_WIDTH*/ const FIRST_WIDTH: Duration = Duration(10_000);
 
 /// Slowdowns are kept in thousandths.
 const SLOWDOWN_UNIT: f64 = 1_000.0;
@@ -42,10 +42,10 @@ const SLOWDOWN_UNIT: f64 = 1_000.0;
 /// The measurements of one completed task. Times are in microseconds, and the slowdown is in
 /// thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sample {
+/*>>TaskSample*/ pub struct Sample {
     /// The time from the task's arrival until it first runs.
     pub response: u64,
-    /// The turnaround time minus the time that the task ran.
+    /// The turnaround time minus the time that the task ran or did I/O.
     pub wait: u64,
     /// The time from the task's arrival until it is recorded as completed.
     pub turnaround: u64,
@@ -156,8 +156,7 @@ pub struct ClassStats {
 }
 
 impl ClassStats {
-    /// Records one completed task. `lateness` is the number of microseconds by which it missed its
-    /// deadline, if it had one.
+    /// Records one completed task. `lateness` is its completion time minus its deadline in microseconds (negative if it was early), or `None` if it had no deadline.
     #[inline]
     pub fn record(&mut self, sample: Sample, weight: u32, lateness: Option<i64>) {
         self.tasks += 1;
@@ -220,12 +219,12 @@ impl ClassStats {
     }
 
     /// Returns the number of completed tasks.
-    pub fn tasks(&self) -> u64 {
+    /*>>completed_count*/ pub fn tasks(&self) -> u64 {
         self.tasks
     }
 
     /// Returns the number of tasks that were completed after their deadline.
-    pub fn late(&self) -> u64 {
+    /*>>late_count*/ pub fn late(&self) -> u64 {
         self.deadlines.late
     }
 
@@ -236,7 +235,7 @@ impl ClassStats {
 
     /// Returns a summary whose lateness and tardiness also cover unfinished tasks. `overdue` yields
     /// how far each of them is past its deadline.
-    pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
+    /*>>summary_with_overdue*/ pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
         let mut with_overdue = self.deadlines;
         overdue.for_each(|lateness| with_overdue.record(lateness.0 as i64));
         self.summarise(with_overdue)
@@ -285,8 +284,7 @@ impl ClassStats {
         (self.tasks > 0).then(|| self.stat(&self.with_recent_sums(), TURNAROUND))
     }
 
-    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count`
-    /// additional samples as infinite. Returns `None` if there are no samples.
+    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count` additional samples as infinite. Returns `None` if there are no samples, or if `field` or `name` is unknown.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
         let field_index = ["response", "wait", "turnaround", "slowdown"]
             .iter()
@@ -351,7 +349,7 @@ fn unit_of(field_index: usize) -> f64 {
 
 /// Returns Jain's fairness index of `amounts`, (Σx)² / (n Σx²), which is 1 when all are equal or
 /// all zero.
-pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
+/*>>jain_index*/ pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
     let (count, sum, squares) = amounts
         .fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));
     if squares > 0.0 { sum * sum / (count * squares) } else { 1.0 }

@@ -30,7 +30,7 @@ const CORRUPTION_WINDOW: u64 = 16;
 
 /// Returns the random faults of `scenario` in chronological order, or nothing if it configures
 /// none. `controls` and `workers` are the names of the control and worker nodes.
-pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
+/*>>random_fault_steps*/ pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
     scenario
         .faults
         .as_ref()
@@ -238,6 +238,7 @@ fn exponential(rng: &mut Rng) -> f64 {
     -libm::log(1.0 - rng.unit())
 }
 
+/// Converts `seconds` to a duration of at least one microsecond, capped so that adding it to a time cannot overflow.
 fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e6).clamp(1.0, 1e15) as u64)
 }

@@ -104,7 +104,7 @@ pub struct View {
 
 /// The maximum number of items that a view includes from one list. The full length is reported
 /// separately.
-pub const SHOWN: usize = 64;
+/*>>MAX_ITEMS_SHOWN*/ pub const SHOWN: usize = 64;
 
 /// An active policy.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -379,7 +379,7 @@ pub struct MessageView {
 /// `rejected`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Tally {
+/*>>TaskCounts*/ pub struct Tally {
     /// The number of tasks that clients have sent.
     pub arrived: u64,
     /// The number of tasks that are sent but not yet recorded in the ledger.
@@ -393,7 +393,7 @@ pub struct Tally {
     pub completed: u64,
     /// The number of rejected tasks.
     pub rejected: u64,
-    /// The number of times that a task was requeued because its node was lost.
+    /// The number of times that a task was taken away from its node and requeued, for example because the node was lost.
     pub requeued: u64,
     /// Orders and reports refused because their attempt number was not the current one.
     pub fenced: u64,
@@ -409,17 +409,17 @@ pub struct Tally {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Metrics {
-    /// The statistics of all completed tasks.
+    /// The statistics of all completed tasks that arrived after the warm-up.
     pub all: Summary,
     /// The time from the first arrival to the last completion, in seconds.
     pub makespan: f64,
-    /// Completed tasks per second since the start.
+    /// The number of tasks in `all` per second since the end of the warm-up.
     pub throughput: f64,
     /// Busy processor time divided by the processor time of all nodes, including removed ones.
     pub utilisation: f64,
-    /// Mean number of tasks in the system, waiting or running, since the start.
+    /// Mean number of tasks in the system (waiting, running or blocked on I/O) since the end of the warm-up.
     pub mean_in_system: f64,
-    /// Mean number of tasks that neither run nor do I/O, since the start.
+    /// Mean number of tasks that neither run nor do I/O, since the end of the warm-up.
     pub mean_waiting: f64,
     /// The mean absolute difference between the predicted and the actual work of completed tasks,
     /// in seconds.
@@ -445,7 +445,7 @@ pub struct Metrics {
     /// Clients, detection, healing, alarms and availability, where the run has any of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resilience: Option<Box<ResilienceView>>,
-    /// Autoscalers, the bill and data, where the run has autoscalers or data.
+    /// Autoscalers, the bill and data, where the run has autoscalers, sharded data, or containers that serve a task class.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<ElasticView>"))]
     pub elastic: Option<switchyard_scenario::Shared<ElasticView>>,
@@ -464,7 +464,7 @@ pub struct Metrics {
 /// high.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Summary {
+/*>>TaskSummary*/ pub struct Summary {
     /// The number of completed tasks.
     pub tasks: u64,
     /// The time from a task's arrival until it first runs.
@@ -505,8 +505,7 @@ pub struct Stat {
     pub max: f64,
 }
 
-/// Time series in buckets of equal width. The width doubles whenever there would be more than
-/// [`SERIES_BUCKETS`] buckets.
+/// Time series in buckets of equal width. The width doubles whenever there would be more than [`SERIES_BUCKETS`] buckets.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Series {
@@ -534,9 +533,9 @@ pub struct Latency {
     pub width: Duration,
     /// The median turnaround of the tasks completed in each bucket, or 0 for an empty bucket.
     pub p50: Vec<f32>,
-    /// The 95th percentile.
+    /// The 95th percentile of the turnaround in each bucket.
     pub p95: Vec<f32>,
-    /// The 99th percentile.
+    /// The 99th percentile of the turnaround in each bucket.
     pub p99: Vec<f32>,
     /// The histogram of the whole run, as ascending pairs of inclusive upper bound and task count.
     /// Empty bars are omitted. There are two bars per power of two.

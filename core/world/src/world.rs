@@ -148,7 +148,7 @@ pub struct World {
     candidate_sets: Vec<CandidateSet>,
     /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on
     /// them.
-    spare_route: Option<Box<Route>>,
+    /*>>reusable_route*/ spare_route: Option<Box<Route>>,
     /// The nodes of the control plane, indexed by ID; exactly one with the control plane `none`.
     control_nodes: Vec<ControlNode>,
     /// The additional state of a replicated control plane; `None` with the control plane `none`.
@@ -195,7 +195,7 @@ pub struct World {
     recent_decisions: RecentDecisions,
 }
 
-fn without_path(message: String) -> Problem {
+/*>>problem_without_path*/ fn without_path(message: String) -> Problem {
     Problem { path: String::new(), message }
 }
 
@@ -384,11 +384,11 @@ impl World {
     }
 
     /// Returns the end time of the run, or [`Time::NEVER`] if the scenario sets none.
-    pub fn until(&self) -> Time {
+    /*>>end_time*/ pub fn until(&self) -> Time {
         self.setup.until
     }
 
-    /// Schedules an input at `step.at`, which must not be in the past.
+    /// Schedules an input at `step.at`, or at the current time if that is in the past.
     pub fn schedule(&mut self, step: Step) {
         self.skipped_quiescence = false;
         if self.scripts.is_none() && step.input.has_script() {
@@ -404,13 +404,13 @@ impl World {
 
     /// Returns the number of inputs added by [`World::schedule`] beyond those of the scenario's
     /// script.
-    pub fn scheduled(&self) -> usize {
+    /*>>added_input_count*/ pub fn scheduled(&self) -> usize {
         self.script.len() - self.setup.script_steps
     }
 
     /// Sets whether the caller will schedule another input later. This makes a run that receives
     /// its inputs one by one identical to a run that has them all in its script.
-    pub fn await_input(&mut self, expects_input: bool) {
+    /*>>set_expects_input*/ pub fn await_input(&mut self, expects_input: bool) {
         self.expects_input = expects_input;
     }
 
@@ -476,14 +476,14 @@ impl World {
         self.take_steps(self.setup.until, 1, sink) == 1
     }
 
-    /// Takes every step that is due at or before `until`, and advances the clock to that time.
+    /// Takes every step that is due at or before `until` or the end of the run, whichever is earlier, and advances the clock to that time. The clock stays at the last step if that time is [`Time::NEVER`] or a scripted policy has failed.
     pub fn run<S: Sink>(&mut self, until: Time, sink: &mut S) {
         self.run_some(until, u64::MAX, sink);
     }
 
     /// Runs like [`World::run`], but takes at most `steps` steps. Returns whether it finished
     /// before reaching that limit.
-    pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
+    /*>>run_with_step_limit*/ pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
         let until = until.min(self.setup.until);
         if self.take_steps(until, steps, sink) == steps {
             return false;
@@ -602,7 +602,7 @@ impl World {
     ///
     /// # Errors
     /// Returns an error message with the reason if the input would be refused.
-    pub fn allows(&self, input: &Input) -> Result<(), String> {
+    /*>>validate_input*/ pub fn allows(&self, input: &Input) -> Result<(), String> {
         self.check_input(input)
     }
 }

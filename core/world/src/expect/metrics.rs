@@ -68,7 +68,7 @@ impl Unit {
 
 /// Returns the label and the unit for a key that matches a [`Metric::key`], such as
 /// `p99 waiting time (web)` for `classes.web.wait.p99`.
-pub(super) fn describe(key: &str) -> Option<(String, Unit)> {
+/*>>label_and_unit*/ pub(super) fn describe(key: &str) -> Option<(String, Unit)> {
     METRICS.iter().find_map(|metric| Some((metric.label_for(key)?, metric.unit)))
 }
 

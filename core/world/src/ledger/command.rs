@@ -133,13 +133,12 @@ impl Command {
 pub enum Outcome {
     /// The command was applied.
     Applied {
-        /// The task's attempt number.
+        /// The attempt number of the task or container, or 0 if the command concerns neither.
         attempt: u32,
     },
-    /// The command was refused because its attempt number is not the current one, or because the
-    /// task has ended.
+    /// The command was refused because its attempt number or node is not the current one, or because the task is no longer assigned.
     Fenced {
-        /// The task's attempt number.
+        /// The current attempt number of the task or container, or 0 if the ledger has no record of it.
         current: u32,
     },
     /// The command changed nothing, because its subject is not in the state that it requires.
@@ -155,7 +154,7 @@ pub enum Outcome {
 
 /// The ledger's record of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
+/*>>TaskRecord*/ pub struct Record {
     /// The status of the task, or `None` if the task has not been recorded yet.
     pub status: Option<TaskStatus>,
     /// The node to which the task was last assigned.
@@ -168,7 +167,7 @@ pub struct Record {
     pub remaining: Duration,
 }
 
-pub(super) const UNKNOWN: Record = Record {
+/*>>UNRECORDED_TASK*/ pub(super) const UNKNOWN: Record = Record {
     status: None,
     node: None,
     attempt: 0,
@@ -195,12 +194,12 @@ pub struct NodeRecord {
 
 impl NodeRecord {
     /// Returns whether the node is in service: it has joined and is neither down nor removed.
-    pub fn serves(&self) -> bool {
+    /*>>is_in_service*/ pub fn serves(&self) -> bool {
         self.boot > 0 && !self.down && !self.removed
     }
 
     /// Returns whether tasks and containers can be assigned to the node.
-    pub fn accepts(&self) -> bool {
+    /*>>accepts_work*/ pub fn accepts(&self) -> bool {
         self.serves() && !self.cordoned
     }
 }

@@ -52,7 +52,7 @@ impl ContainerRecord {
 
     /// Returns the node whose resources the container holds, or `None` if it is pending or has
     /// ended.
-    pub fn holds(&self) -> Option<NodeId> {
+    /*>>occupied_node*/ pub fn holds(&self) -> Option<NodeId> {
         self.node.filter(|_| !self.status.is_over())
     }
 }
@@ -154,7 +154,7 @@ impl Containers {
     }
 
     /// Returns the ID that the next new container will get.
-    pub fn next(&self) -> ContainerId {
+    /*>>next_id*/ pub fn next(&self) -> ContainerId {
         ContainerId(self.created)
     }
 
@@ -169,7 +169,7 @@ impl Containers {
     }
 
     /// Returns the simulated size of these records in a snapshot, in bytes.
-    pub fn bytes(&self) -> u64 {
+    /*>>snapshot_bytes*/ pub fn bytes(&self) -> u64 {
         const CONTAINER_BYTES: usize = 32;
         const SERVICE_BYTES: usize = 12;
         (self.records.len() * CONTAINER_BYTES + self.services.len() * SERVICE_BYTES) as u64
@@ -383,7 +383,7 @@ impl Ledger {
 
     /// Records a container that existed before the run: ready on `node`, or pending if `node` is
     /// `None`.
-    pub(crate) fn adopt(
+    /*>>adopt_container*/ pub(crate) fn adopt(
         &mut self,
         service: ServiceId,
         replica: u16,

@@ -174,7 +174,7 @@ impl ContainerCommand {
     }
 
     /// Returns whether the command is a decision that only the orchestrator makes.
-    pub fn is_decided(&self) -> bool {
+    /*>>is_orchestrator_decision*/ pub fn is_decided(&self) -> bool {
         matches!(
             self,
             Self::Create { .. }

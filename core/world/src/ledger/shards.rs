@@ -29,7 +29,7 @@ impl ShardMap {
         self.slots.iter_mut().filter(|slot| **slot == node).for_each(|slot| *slot = Self::VACANT);
     }
 
-    pub(super) fn bytes(&self) -> u64 {
+    /*>>snapshot_bytes*/ pub(super) fn bytes(&self) -> u64 {
         const SLOT_BYTES: u64 = 2;
         self.slots.len() as u64 * SLOT_BYTES
     }

@@ -6,7 +6,7 @@ const TASK: TaskId = TaskId(0);
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 
-fn ledger(commands: &[Command]) -> Ledger {
+/*>>ledger_after*/ fn ledger(commands: &[Command]) -> Ledger {
     let mut ledger = Ledger::default();
     for node in [A, B] {
         ledger.apply(&Command::Join { node, boot: 1 });

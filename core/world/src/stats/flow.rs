@@ -7,7 +7,7 @@ use switchyard_base::clock::{Duration, Time};
 
 /// The numbers of waiting and running tasks over time.
 #[derive(Clone, Debug)]
-pub struct Flow {
+/*>>TaskFlow*/ pub struct Flow {
     waiting: u32,
     running: u32,
     /// The number of tasks that are blocked on I/O.
@@ -112,7 +112,7 @@ impl Flow {
     }
 
     /// Returns the mean numbers of waiting, running and blocked tasks from the start until `now`.
-    pub(crate) fn all_means(&self, now: Time) -> [f64; 3] {
+    /*>>mean_counts_with_blocked*/ pub(crate) fn all_means(&self, now: Time) -> [f64; 3] {
         let [waiting, running] = self.means(now);
         [waiting, running, self.blocked.area(now) / (now.0 as f64).max(1.0)]
     }
@@ -140,7 +140,7 @@ impl Flow {
 
     /// Closes every bucket that ends at or before `now`.
     #[cold]
-    fn close(&mut self, now: Time) {
+    /*>>close_buckets*/ fn close(&mut self, now: Time) {
         while now >= self.end {
             let elapsed = self.end.0 - self.integrated_until.0;
             self.open.waiting += u64::from(self.waiting) * elapsed;

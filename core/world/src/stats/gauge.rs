@@ -1,4 +1,4 @@
-//! A gauge: a count, and its integral since it was last read.
+//! A gauge: a count, and its integral over time since the last reset.
 
 use switchyard_base::clock::Time;
 
@@ -15,12 +15,12 @@ impl Gauge {
     }
 
     /// Returns the integral of `count` over time up to `now`, with time in microseconds.
-    pub fn area(&self, now: Time) -> f64 {
+    /*>>integral*/ pub fn area(&self, now: Time) -> f64 {
         self.area + f64::from(self.count) * now.since(self.since).0 as f64
     }
 
     /// Returns the integral up to `now` and resets it to zero.
-    pub fn take_area(&mut self, now: Time) -> f64 {
+    /*>>take_integral*/ pub fn take_area(&mut self, now: Time) -> f64 {
         self.set(now, self.count);
         std::mem::take(&mut self.area)
     }

@@ -23,7 +23,7 @@ type Bins = Arc<[(u16, u32)]>;
 
 /// Turnaround percentiles (tail latencies) over time.
 #[derive(Clone, Debug)]
-pub struct Tails {
+/*>>TailLatencies*/ pub struct Tails {
     buckets: Vec<Bucket>,
     /// The number of values in each bin of the open (current) time bucket.
     open: Vec<u32>,
@@ -66,7 +66,7 @@ impl Tails {
     }
 
     #[cold]
-    fn close(&mut self, now: Time) {
+    /*>>close_buckets*/ fn close(&mut self, now: Time) {
         while now >= self.end {
             self.buckets.push(Bucket::from_counts(&self.open));
             self.open.clear();
@@ -174,8 +174,7 @@ mod tests {
             let to = (index as u64 + 1) * latency.width.0;
             let mut values: Vec<u64> = all
                 .iter()
-                .filter(|sample| sample.0 >= from && sample.0 < to)
-                .map(|sample| sample.1)
+                .filter(|(at, _)| *at >= from && *at < to).map(|(_, turnaround)| *turnaround)
                 .collect();
             values.sort_unstable();
             let exact = values[nearest_rank(values.len() as u64, 95) as usize - 1] as f64 / 1e6;

@@ -32,7 +32,7 @@ impl TrendBuilder {
     }
 
     /// Returns the trend with only the buckets that are complete at `now`.
-    pub fn until(&self, now: Time) -> Trend {
+    /*>>build_until*/ pub fn until(&self, now: Time) -> Trend {
         let mut copy = self.clone();
         let complete = copy.extend_to(now);
         copy.trend.lines.iter_mut().for_each(|line| line.truncate(complete));

@@ -8,7 +8,7 @@ use switchyard_base::clock::{Duration, Time};
 
 /// Sums since the start of the run, in thousandths of a processor times microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Meters {
+/*>>CpuMeters*/ pub struct Meters {
     /// Processors in use.
     pub used: u128,
     /// Processors in service.
@@ -46,13 +46,13 @@ impl Default for Usage {
 impl Usage {
     /// Returns the end time of the open bucket, at which the meters must be read.
     #[inline]
-    pub fn end(&self) -> Time {
+    /*>>bucket_end*/ pub fn end(&self) -> Time {
         self.end
     }
 
     /// Closes every bucket that ends at or before `now`. `read` returns the meter readings at a
     /// given time.
-    pub fn close(&mut self, now: Time, read: impl Fn(Time) -> Meters) {
+    /*>>close_buckets*/ pub fn close(&mut self, now: Time, read: impl Fn(Time) -> Meters) {
         while now >= self.end {
             let meters = read(self.end);
             self.buckets.push(meters.since(self.last));
@@ -71,7 +71,7 @@ impl Usage {
     }
 
     /// Returns the utilisation in each bucket up to `now`, with the open bucket last.
-    pub fn shares(&self, now: Time, read: impl Fn(Time) -> Meters) -> Vec<f32> {
+    /*>>utilisation_series*/ pub fn shares(&self, now: Time, read: impl Fn(Time) -> Meters) -> Vec<f32> {
         let mut usage = self.clone();
         usage.close(now, &read);
         let mut shares: Vec<f32> = usage.buckets.iter().map(|bucket| bucket.share()).collect();

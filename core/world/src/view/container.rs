@@ -38,7 +38,7 @@ pub enum ContainerStatus {
 
 impl ContainerStatus {
     /// Returns whether the status is terminal: `Completed` or `Failed`.
-    pub fn is_over(self) -> bool {
+    /*>>is_terminal*/ pub fn is_over(self) -> bool {
         matches!(self, Self::Completed | Self::Failed)
     }
 }
@@ -138,7 +138,7 @@ pub struct DependencyView {
 /// Container counts across all services.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct ContainerTally {
+/*>>ContainerCounts*/ pub struct ContainerTally {
     /// The desired number of containers.
     pub desired: u64,
     /// The number of existing containers.
@@ -164,7 +164,7 @@ pub struct ContainerTally {
 /// A container that keeps a node from being drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct ProtectedView {
+/*>>DrainBlockerView*/ pub struct ProtectedView {
     /// The ID of the container.
     pub container: ContainerId,
     /// The node on which the container runs.

@@ -89,7 +89,7 @@ pub struct ControlView {
 /// The counters of a replicated control plane; all 0 with the control plane `none`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct ControlTally {
+/*>>ControlCounts*/ pub struct ControlTally {
     /// The latest term that a node that is up has seen.
     pub term: u64,
     /// The number of leaders elected, counted each time that a leader begins to serve.

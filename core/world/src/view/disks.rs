@@ -5,7 +5,7 @@ use serde::Serialize;
 /// Counts of disk corruptions and their consequences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct DiskFigures {
+/*>>DiskMetrics*/ pub struct DiskFigures {
     /// Entries and results that were corrupted.
     pub corrupted: u64,
     /// Corrupted entries that a peer's copy or snapshot replaced.

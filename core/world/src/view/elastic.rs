@@ -54,7 +54,7 @@ pub struct AutoscalerView {
 /// A vertical autoscaling recommendation for a CPU request, in processors.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct RequestAdvice {
+/*>>CpuRecommendation*/ pub struct RequestAdvice {
     /// The recommended request.
     pub target: f64,
     /// A request below this is too small.
@@ -66,7 +66,7 @@ pub struct RequestAdvice {
 /// Counts of the nodes of all pools.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct PoolFigures {
+/*>>PoolMetrics*/ pub struct PoolFigures {
     /// The number of nodes in service.
     pub nodes: u32,
     /// The highest number of nodes in service at once.
@@ -108,7 +108,7 @@ pub struct BillLine {
 /// The metrics of the shards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct DataFigures {
+/*>>ShardMetrics*/ pub struct DataFigures {
     /// The amount of data in completed shard copies.
     pub moved: f64,
     /// The ratio of `moved` to all data, including replicas.

@@ -31,7 +31,7 @@ impl GangView {
     }
 
     /// Returns the nodes on which capacity is held, with one entry for each member that has some.
-    pub fn holds(&self) -> &[NodeId] {
+    /*>>held_nodes*/ pub fn holds(&self) -> &[NodeId] {
         &self.holds
     }
 

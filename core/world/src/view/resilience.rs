@@ -66,7 +66,7 @@ pub struct Trend {
 /// between tiers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct ClientFigures {
+/*>>ClientMetrics*/ pub struct ClientFigures {
     /// The number of requests started.
     pub requests: u64,
     /// The number of requests answered in time.
@@ -128,7 +128,7 @@ pub struct FailureCount {
 /// The metrics of the clients of one workload source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct LayerFigures {
+/*>>LayerMetrics*/ pub struct LayerFigures {
     /// The source's class.
     pub class: ClassId,
     /// The number of requests started.
@@ -185,7 +185,7 @@ pub struct ClientView {
 /// The quality of a failure detector.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct DetectorFigures {
+/*>>DetectorMetrics*/ pub struct DetectorFigures {
     /// Crashed or paused workers that were declared dead.
     pub detected: u64,
     /// Healthy workers that were declared dead.
@@ -205,7 +205,7 @@ pub struct DetectorFigures {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[allow(missing_docs)]
-pub struct HealingFigures {
+/*>>HealingMetrics*/ pub struct HealingFigures {
     pub restarts: u64,
     pub replacements: u64,
     /// Tasks that were recalled in order to move them.
@@ -221,7 +221,7 @@ pub struct HealingFigures {
 
 impl HealingFigures {
     /// Returns each counter with its name.
-    pub fn named(&self) -> [(&'static str, u64); 9] {
+    /*>>named_counts*/ pub fn named(&self) -> [(&'static str, u64); 9] {
         [
             ("restarts", self.restarts),
             ("replacements", self.replacements),
@@ -255,7 +255,7 @@ pub struct AlarmView {
 /// The availability of a redundant service.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct AvailabilityFigures {
+/*>>AvailabilityMetrics*/ pub struct AvailabilityFigures {
     /// Whether enough units are serving for the service to be up.
     pub up: bool,
     /// The fraction of the run in which the service was up.

@@ -7,7 +7,7 @@ use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
 /// that changed something.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct ScalingTurn {
+/*>>AutoscalerIteration*/ pub struct ScalingTurn {
     pub(crate) at: Time,
     pub(crate) measured: (u32, f64),
     pub(crate) by_metric: u32,
@@ -30,7 +30,7 @@ impl ScalingTurn {
 
     /// Returns the replica count that the metric calls for, after the tolerance and the allowance
     /// for containers without metrics.
-    pub fn by_metric(&self) -> u32 {
+    /*>>replicas_by_metric*/ pub fn by_metric(&self) -> u32 {
         self.by_metric
     }
 

@@ -134,7 +134,7 @@ impl World {
     /// Updates backlogs, endpoints and the shard store for a command that is applied for the first
     /// time.
     #[inline(never)]
-    pub(super) fn note_elastic(&mut self, command: Command) {
+    /*>>update_elastic_state*/ pub(super) fn note_elastic(&mut self, command: Command) {
         match command {
             Command::Submit { task, .. } => self.count_backlog(task, 1),
             Command::Finish { task, .. } | Command::Reject { task } => self.count_backlog(task, -1),

@@ -24,7 +24,7 @@ impl World {
     /// fingerprint. It generates several times as much code, so it is meant for events that every
     /// task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn emit_routine(
+    /*>>emit_frequent*/ pub(super) fn emit_routine(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,

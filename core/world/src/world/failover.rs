@@ -37,11 +37,10 @@ impl Failovers {
         durations
     }
 
-    /// Records `latest` as the node that last began to serve, and returns the leader of the highest
-    /// term.
+    /// Records `latest`, the node that last began to serve, as the leader unless one of a higher term is known. A new leader ends the failover in progress. Returns the leader of the highest term.
     fn observe_leader(&mut self, latest: (ReplicaId, Term), now: Time) -> (ReplicaId, Term) {
-        if let Some(current) =
-            self.leader.filter(|current| *current == latest || current.1 > latest.1)
+        let (_, latest_term) = latest;
+if let Some(current) = self.leader.filter(|&(leader, term)| (leader, term) == latest || term > latest_term)
         {
             return current;
         }
@@ -65,8 +64,9 @@ impl World {
         };
         // A primary enters a new view whenever its backup changes, which does not make it its own
         // successor.
-        if plane.params.waits_for_all()
-            && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest.0)
+        let (latest_leader, _) = latest;
+if plane.params.waits_for_all()
+            && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest_leader)
         {
             plane.failovers.leader = Some(latest);
         }

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `input` | validation of inputs, and their dispatch to handlers; faults of workers |
 //! | `selectors` | inputs that name nodes by a label, a group or a region |
+//! | `skipped` | notes about script steps that were refused |
 //! | `crash` | crashes and partitions of control nodes |
 //! | `inject` | timers, disks, clocks and messages |
 

@@ -23,7 +23,7 @@ use waits::{LivenessSurvey, Wait};
 
 /// The part of every progress bound that covers the fixed timers: those of the gateway, of worker
 /// reports, and of 16 consecutive message losses.
-const SLACK: Duration = Duration(10_000_000);
+/*>>FIXED_TIMER_ALLOWANCE*/ const SLACK: Duration = Duration(10_000_000);
 
 /// The attempt number from which a task counts as livelocked, if none of its work is kept and no
 /// task ends.
@@ -73,12 +73,12 @@ impl World {
     }
 
     /// Returns only [`Progress::cancelled`], in constant time.
-    pub fn cancelled(&self) -> u64 {
+    /*>>cancelled_count*/ pub fn cancelled(&self) -> u64 {
         self.counts.cancelled
     }
 
     /// Returns only [`Progress::unavailable_us`], in constant time.
-    pub fn unavailable(&self) -> Duration {
+    /*>>unavailable_time*/ pub fn unavailable(&self) -> Duration {
         Duration(
             self.replicated_plane
                 .as_ref()
@@ -147,7 +147,8 @@ impl World {
             broken: late.is_some() && fault.is_none(),
             sentence: String::new(),
         };
-        unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
+        // The sentence gives the time in whole milliseconds.
+unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
         Some(unfinished)
     }
 
@@ -184,7 +185,7 @@ impl World {
             Cause::Unnoticed | Cause::Undetected => {
                 Some(self.node_name(self.ledger().get(task)?.node?))
             }
-            Cause::NoContainer => Some(self.serving_nodes(task)?.0.to_owned()),
+            Cause::NoContainer => self.serving_nodes(task).map(|(service, _)| service.to_owned()),
             _ => None,
         }
     }
@@ -195,13 +196,17 @@ impl World {
     fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
         let election =
-            self.replicated_plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
+            self.replicated_plane.as_ref().map_or(0, |plane| {
+let [_, max_election_timeout] = plane.params.patience();
+max_election_timeout.0
+});
         let timeout = policies.detect.as_ref().map_or(0, |detect| detect.timeout.0);
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);
         let periods =
             periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
         let rejoin = if survey.has_false_alarm { self.time_to_rejoin().0 } else { 0 };
+        // Each term is the number of repetitions to allow for, and the length of one in microseconds.
         let terms = [
             (20, election),
             (2, timeout),

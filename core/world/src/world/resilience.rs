@@ -59,7 +59,7 @@ pub(super) struct Resilience {
     requests: AscendingMap<RequestId, requests::Request>,
     attempts: AscendingMap<TaskId, requests::Attempt>,
     next_request: u32,
-    tally: client_metrics::ClientTally,
+    /*>>client_stats*/ tally: client_metrics::ClientTally,
     /// The admission rules by layer.
     admission_rules: Vec<serving::AdmissionRules>,
     errors: Errors,
@@ -74,7 +74,7 @@ pub(super) struct Resilience {
     /// The state of autoscalers and data placement, which share the resilience hooks.
     pub elastic: Option<Box<Elastic>>,
     /// Whether `elastic` is the only field that the run uses.
-    is_unused: bool,
+    /*>>is_elastic_only*/ is_unused: bool,
 }
 
 /// Borrows the world's [`Resilience`], which exists whenever the submodules' code runs. Unlike a
@@ -113,7 +113,7 @@ impl World {
 
     /// Stores the state of autoscalers and data placement, and marks the rest of [`Resilience`] as
     /// unused.
-    pub(super) fn host_elastic(&mut self, elastic: Elastic) {
+    /*>>install_elastic*/ pub(super) fn host_elastic(&mut self, elastic: Elastic) {
         let state = self.resilience.get_or_insert_default();
         state.elastic = Some(Box::new(elastic));
         state.is_unused = true;
@@ -148,7 +148,7 @@ impl World {
 
     /// Reacts to `command` being applied for the first time. `cause` is the event emitted for it.
     #[inline(never)]
-    pub(super) fn on_recorded(
+    /*>>update_resilience_state*/ pub(super) fn on_recorded(
         &mut self,
         command: Command,
         cause: Option<Seq>,
@@ -259,10 +259,13 @@ impl Resilience {
     /// Returns the approximate size of a clone in bytes.
     #[inline(never)]
     pub fn size_bytes(&self, workers: usize) -> usize {
-        let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
+        const DETECTOR_ENTRY_BYTES: usize = 16;
+const CLIENT_RECORD_BYTES: usize = 256;
+let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
+        // The estimate allows for a table per worker, of 500 to 1,000 entries.
         let tables =
-            self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * 16);
-        (self.requests.len() + self.attempts.len() + clients) * 256
+            self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * DETECTOR_ENTRY_BYTES);
+        (self.requests.len() + self.attempts.len() + clients) * CLIENT_RECORD_BYTES
             + tables
             + self.elastic.as_deref().map_or(0, Elastic::size_bytes)
     }

@@ -55,13 +55,13 @@ pub(super) struct Assignment {
 #[derive(Clone, Copy)]
 pub(super) struct Recall {
     cause: Option<Seq>,
-    sent: u8,
+    /*>>send_count*/ sent: u8,
     due: Time,
 }
 
 /// Capacity that is being freed for a job by preemption. Meanwhile other jobs get none of `nodes`.
 #[derive(Clone)]
-pub(super) struct Claim {
+/*>>PreemptionClaim*/ pub(super) struct Claim {
     pub job: usize,
     pub nodes: Vec<NodeId>,
     /// The preempted tasks that their workers have not returned yet.
@@ -97,7 +97,7 @@ impl Batch {
 impl World {
     /// Resets the batch ledger of a control node that becomes the leader.
     #[inline(never)]
-    pub(in crate::world) fn open_batch_ledger(&mut self, control: ReplicaId) {
+    /*>>reset_batch_ledger*/ pub(in crate::world) fn open_batch_ledger(&mut self, control: ReplicaId) {
         *self.batch_mut().batch_ledger_mut(control) = BatchLedger::default();
     }
 
@@ -263,7 +263,7 @@ impl World {
 
     /// Appends the batch tasks that wait at the leader to the `view` of the central queue.
     #[inline(never)]
-    pub(in crate::world) fn show_batch_tasks(&self, view: &mut QueueView) {
+    /*>>add_batch_tasks_to_view*/ pub(in crate::world) fn show_batch_tasks(&self, view: &mut QueueView) {
         let Some(batch_ledger) = self.serving_batch_ledger() else { return };
         let originals = batch_ledger.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
         let shown =

@@ -136,7 +136,7 @@ impl World {
 
     /// Rolls back every batch task that is running on `node`, when the worker loses them.
     #[inline(never)]
-    pub(in crate::world) fn roll_back_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    /*>>roll_back_batch_tasks*/ pub(in crate::world) fn roll_back_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
         let running: Vec<_> = worker
             .host_server

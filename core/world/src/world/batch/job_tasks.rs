@@ -20,8 +20,8 @@ impl World {
 
 impl Batch {
     fn job_task(&self, BatchTask { task, job, stage, index, is_copy, .. }: BatchTask) -> JobTask {
-        let split = &self.plan.stages[job][stage].tasks[index];
-        let slowdown = split.work(is_copy).0 as f64 / split.expected_work.0.max(1) as f64;
+        let task_plan = &self.plan.stages[job][stage].tasks[index];
+        let slowdown = task_plan.work(is_copy).0 as f64 / task_plan.expected_work.0.max(1) as f64;
         JobTask { id: task, indices: [job, stage, index], is_copy, slowdown }
     }
 }

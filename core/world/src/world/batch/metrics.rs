@@ -32,7 +32,7 @@ impl BatchCounts {
 impl World {
     /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit
     /// within their guaranteed share.
-    pub(super) fn note_starved(&mut self, control: ReplicaId) {
+    /*>>record_starved_queues*/ pub(super) fn note_starved(&mut self, control: ReplicaId) {
         let mut is_starved = vec![false; self.batch().counts.starved.len()];
         if is_starved.is_empty() {
             return;

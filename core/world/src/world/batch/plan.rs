@@ -38,7 +38,7 @@ pub(super) struct StagePlan {
 }
 
 /// One task's part of a stage.
-pub(super) struct Split {
+/*>>TaskPlan*/ pub(super) struct Split {
     /// The size of the task relative to the mean of its stage.
     pub weight: f64,
     /// The work that the scheduler expects, which is the actual work unless the task straggles.

@@ -20,7 +20,7 @@ type Victims = (u128, Vec<Assignment>);
 impl BatchScheduler<'_> {
     /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or
     /// `None` if preemption cannot free enough.
-    pub fn claim(&mut self, request: TaskRequest) -> Option<Claim> {
+    /*>>plan_preemption*/ pub fn claim(&mut self, request: TaskRequest) -> Option<Claim> {
         let requesting_queue = self.batch.plan.queue_of[request.job];
         let count = request.count as u64;
         let mut capacity = self.free_capacity.clone();
@@ -36,10 +36,8 @@ impl BatchScheduler<'_> {
                 .rev()
                 .filter(|queue| usage.may_take(requesting_queue, request.total(), *queue));
             let (queue, victims) = donor_queues.find_map(|queue| {
-                Some((
-                    queue,
-                    candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?.1,
-                ))
+                let (_, group) = candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?;
+Some((queue, group))
             })?;
             for assignment in &victims {
                 fitting_tasks += capacity.give(assignment.node, &assignment.need, &request.need);
@@ -94,6 +92,7 @@ impl BatchScheduler<'_> {
                     * u128::from(!assignment.is_copy)
             };
             running.order_by_key(loss);
+            // Adding 1 ranks the whole gang after any single task of the same job.
             let gang_loss = running.iter().map(loss).sum::<u128>() + 1;
             let minimum = stage.gang_size.saturating_sub(progress.done);
             let gang_members = if minimum > 1 {

@@ -53,7 +53,7 @@ pub(super) struct TaskRequest {
 }
 
 impl TaskRequest {
-    pub fn total(&self) -> Amounts {
+    /*>>total_demand*/ pub fn total(&self) -> Amounts {
         self.need.amounts::<i64>().map(|amount| amount * self.count as i64)
     }
 }
@@ -131,7 +131,7 @@ impl<'a> BatchScheduler<'a> {
         &self.batch.plan.stages[job][self.batch.jobs[job].stage]
     }
 
-    pub fn need(&self, job: usize) -> Resources {
+    /*>>task_demand*/ pub fn need(&self, job: usize) -> Resources {
         self.dispatcher.resources_to_reserve(&self.stage(job).attributes.demand)
     }
 
@@ -180,7 +180,7 @@ impl<'a> BatchScheduler<'a> {
         requests
     }
 
-    fn next(&mut self) -> Option<Step> {
+    /*>>next_step*/ fn next(&mut self) -> Option<Step> {
         let spec = &self.batch.plan.spec;
         let requests = self.requests();
         if let Some(claim) = &self.ledger.claim {
@@ -210,8 +210,8 @@ impl<'a> BatchScheduler<'a> {
                 }
             }
             let fitting_tasks = cached_count
-                .filter(|cached| cached.0 == request.need)
-                .map_or_else(|| self.free_capacity.count(&request.need), |cached| cached.1);
+                .filter(|(need, _)| *need == request.need)
+                .map_or_else(|| self.free_capacity.count(&request.need), |(_, count)| count);
             cached_count = Some((request.need, fitting_tasks));
             if fitting_tasks >= request.count as u64 {
                 reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
@@ -284,7 +284,7 @@ impl<'a> BatchScheduler<'a> {
     }
 
     /// Chooses a node for every task of `request`. Returns `None` unless all of them can be placed.
-    fn choose(
+    /*>>choose_nodes*/ fn choose(
         &mut self,
         request: TaskRequest,
         mut reservation: Option<Reservation>,

@@ -17,7 +17,7 @@ pub(super) struct JobProgress {
     /// One slot per task of the current stage. Empty before the stage begins and after the job has
     /// ended.
     pub slots: Vec<Slot>,
-    pub done: usize,
+    /*>>completed_tasks*/ pub done: usize,
     /// The progress rate of each completed task of the stage: the reciprocal of its duration in
     /// seconds.
     pub rates: Vec<f64>,
@@ -233,7 +233,7 @@ impl World {
 
 impl JobProgress {
     /// Returns the amount of the previous stage's output that is not on `node`.
-    pub fn remote_share(&self, node: NodeId) -> f64 {
+    /*>>remote_output*/ pub fn remote_share(&self, node: NodeId) -> f64 {
         (self.previous_outputs.iter().sum::<f64>()
             - self.previous_outputs.get(node.index()).unwrap_or(&0.0))
         .max(0.0)

@@ -41,7 +41,7 @@ impl World {
     /// Records that a task was completed on `done_on`, or rejected if that is `None`. Called once
     /// per task, even across leader changes.
     #[inline]
-    pub(in crate::world) fn note_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
+    /*>>record_vertex_end*/ pub(in crate::world) fn note_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
         if !self.dependencies.is_empty()
             && let Some(vertex) = self.vertex(task)
         {
@@ -165,7 +165,7 @@ impl World {
     }
 
     /// Returns the vertices of the task dependency graph, or nothing if no task has dependencies.
-    pub fn graph(&self) -> Vec<VertexView> {
+    /*>>dependency_graph*/ pub fn graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let levels = graph.levels();
         let work: Vec<u64> =

@@ -34,7 +34,7 @@ const TIMEOUT: Duration = Duration::from_millis(400);
 
 /// The maximum number of pending commands, and the maximum range of serial numbers from a session's
 /// oldest pending command to its newest.
-pub(in crate::world) const WINDOW: usize = REPLIES;
+/*>>REQUEST_WINDOW*/ pub(in crate::world) const WINDOW: usize = REPLIES;
 
 /// The maximum number of redirects that a request follows before it waits for its timeout.
 const MAX_REDIRECTS: u8 = 3;
@@ -131,7 +131,7 @@ impl ClientSession {
     }
 
     /// Allocates the stamp (session ID and serial number) for the session's next command.
-    fn next(&mut self) -> Stamp {
+    /*>>next_stamp*/ fn next(&mut self) -> Stamp {
         self.serial += 1;
         self.unanswered.insert(self.serial, ());
         Stamp { session: self.id, serial: self.serial, unanswered: 0 }
@@ -161,7 +161,7 @@ impl Gateway {
 
     /// Returns the time since which nothing has been recorded, if `task` is pending or there is a
     /// backlog.
-    pub fn waits_since(&self, task: TaskId) -> Option<Time> {
+    /*>>stalled_since*/ pub fn waits_since(&self, task: TaskId) -> Option<Time> {
         (!self.backlog.is_empty() || self.requests.get((SUBMIT, task.0)).is_some())
             .then_some(self.answered_at)
     }
@@ -210,8 +210,8 @@ impl Gateway {
         self.search.on_timeout(next, node_count)
     }
 
-    /// Returns the sessions that are open before the first request.
-    pub fn first_sessions(&self) -> impl Iterator<Item = SessionId> {
+    /// Returns the IDs of the current sessions. At the start of a run, these are the sessions that the ledger opens in advance.
+    /*>>session_ids*/ pub fn first_sessions(&self) -> impl Iterator<Item = SessionId> {
         self.sessions.iter().map(|session| session.id)
     }
 

@@ -38,9 +38,9 @@ pub(in crate::world) struct Probe {
     next_expected_send: Time,
     /// The mean commit latency of writes that were answered in time, excluding the client's own
     /// network delay.
-    timely: Mean,
-    /// The mean commit latency of writes that ended an outage, measured like `timely`.
-    late: Mean,
+    /*>>timely_latency*/ timely: Mean,
+    /// The mean commit latency of writes that ended an outage, excluding the client's own network delay.
+    /*>>late_latency*/ late: Mean,
     /// The latencies of answered writes that were sent after the warm-up, including the client's
     /// network delay.
     pub latencies: ClassStats,
@@ -64,7 +64,7 @@ struct Outages {
 impl Outages {
     /// Returns these outages with one added between `from` and `to`. Overlapping outages are
     /// merged.
-    fn with(self, from: Time, to: Time) -> Self {
+    /*>>with_outage*/ fn with(self, from: Time, to: Time) -> Self {
         let begin = if from <= self.last_end { self.last_start } else { from };
         let total = self.total + to.since(from.max(self.last_end));
         Self { last_start: begin, last_end: to, longest: self.longest.max(to.since(begin)), total }
@@ -187,7 +187,7 @@ impl World {
 
     /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
     /// off.
-    pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
+    /*>>record_leader_fault*/ pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
         let fault = self.now;
         let site = Site::Control(leader);
         let leader_term = Term(self.current_term(leader));
@@ -208,7 +208,7 @@ impl World {
 
     /// Records that a serving leader acknowledges the write at this log `position`.
     #[inline(never)]
-    pub(in crate::world) fn note_write_answered(&mut self, position: (Index, Term)) {
+    /*>>record_write_answered*/ pub(in crate::world) fn note_write_answered(&mut self, position: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
         if probe.acknowledged.len() == AUDITED_WRITES {
             probe.acknowledged.pop_front();

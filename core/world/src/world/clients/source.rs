@@ -73,7 +73,7 @@ pub(in crate::world) struct Task {
 impl Task {
     /// Builds the queue `Item` for this task, with `left` of its work remaining.
     #[inline]
-    pub fn item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
+    /*>>to_queue_item*/ pub fn item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
         let work = self.predicted_work.unwrap_or(self.work);
         let done = self.work.saturating_sub(left);
         Item {
@@ -124,7 +124,7 @@ impl Tasks {
 
     /// Clears the per-task state of the queue discipline, which is meaningless after a change of
     /// discipline.
-    pub fn forget_marks(&mut self) {
+    /*>>clear_queue_state*/ pub fn forget_marks(&mut self) {
         for task in &mut self.retained {
             task.queue_mark = 0;
             task.unspent_slice = Duration::ZERO;
@@ -142,7 +142,7 @@ impl Tasks {
     }
 
     /// Returns the tasks that have not ended.
-    pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
+    /*>>unfinished*/ pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
         (self.forgotten..)
             .map(TaskId)
             .zip(&self.retained)
@@ -182,7 +182,7 @@ pub(in crate::world) struct SourceState {
 }
 
 impl SourceState {
-    pub fn all(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
+    /*>>for_all_sources*/ pub fn all(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
         let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
             let stream = |stream_name| {
                 Rng::stream(
@@ -203,7 +203,7 @@ impl SourceState {
         Ok(setup.sources.iter().enumerate().map(source).collect())
     }
 
-    pub fn streams(&mut self) -> [&mut Rng; 3] {
+    /*>>rngs_mut*/ pub fn streams(&mut self) -> [&mut Rng; 3] {
         [&mut self.arrival_rng, &mut self.service_rng, &mut self.key_rng]
     }
 }
@@ -273,7 +273,7 @@ impl World {
     /// Handles an arrival at `source`: submits a task, or starts a request if clients wait for
     /// answers.
     #[inline]
-    pub(in crate::world) fn arrive(
+    /*>>handle_arrival*/ pub(in crate::world) fn arrive(
         &mut self,
         source: u16,
         task @ (class, work, attributes): (ClassId, Duration, TaskAttributes),

@@ -58,7 +58,7 @@ impl Task {
         self.ended_at = Some(now);
     }
 
-    pub fn waited(&self, now: Time) -> Duration {
+    /*>>wait_time*/ pub fn waited(&self, now: Time) -> Duration {
         let busy = (self.running_count > 0 || self.in_io).then_some(self.busy_since);
         self.ended_at.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.busy_time)
     }

@@ -18,7 +18,7 @@ impl World {
     /// Updates the metrics and emits the event for a container command that is applied for the
     /// first time. Returns the event to use as the cause of later ones.
     #[inline(never)]
-    pub(in crate::world) fn note_container_command(
+    /*>>report_container_command*/ pub(in crate::world) fn note_container_command(
         &mut self,
         control: ReplicaId,
         change: &ContainerCommand,
@@ -145,7 +145,7 @@ impl World {
 
     /// Returns whether the desired number of a service's containers are ready or, for a job,
     /// completed.
-    pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
+    /*>>is_service_ready*/ pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
         let containers = self.ledger().containers();
         let is_job = self.setup.services[service.index()].is_job();
         let done = containers.iter().filter(|(_, record)| record.service == service).filter(
@@ -159,7 +159,7 @@ impl World {
 
     /// Performs the serving leader's side effects for a container command that it has applied.
     #[inline(never)]
-    pub(in crate::world) fn follow_container_command(
+    /*>>act_on_container_command*/ pub(in crate::world) fn follow_container_command(
         &mut self,
         control: ReplicaId,
         change: &ContainerCommand,
@@ -210,7 +210,7 @@ impl World {
     /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in
     /// flight. A restarted worker may have been sent the container again before its restart was
     /// recorded. In every other case a stop order would have no effect, so none is sent.
-    fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
+    /*>>hosts_or_will_host*/ fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
         let worker = &self.workers[node.index()];
         let mut incoming =
             self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
@@ -221,7 +221,7 @@ impl World {
     }
 
     /// Orders the node of `container` to run or to stop it, according to the ledger.
-    pub(in crate::world) fn order_container(
+    /*>>send_container_order*/ pub(in crate::world) fn order_container(
         &mut self,
         control: ReplicaId,
         container: ContainerId,
@@ -288,7 +288,7 @@ impl World {
     /// Takes every container away from `node`, except those whose service keeps them bound to it.
     /// Those are evicted later if the node is lost, and started on it again if the node has
     /// restarted.
-    pub(in crate::world) fn displace_all(
+    /*>>displace_containers*/ pub(in crate::world) fn displace_all(
         &mut self,
         control: ReplicaId,
         node: NodeId,

@@ -15,7 +15,7 @@ use switchyard_trace::trace::{AnySink, Displaced};
 
 /// Returns how long the containers of a service stay bound to a dead node. Those of a daemon belong
 /// to their node and are never evicted.
-pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
+/*>>eviction_delay*/ pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
     if spec.kind == ServiceKind::Daemon { EvictionDelay::Never } else { spec.eviction_delay }
 }
 

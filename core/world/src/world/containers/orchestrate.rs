@@ -53,7 +53,7 @@ pub(in crate::world) struct Orchestrator {
 
 impl Orchestrator {
     /// Decrements `in_flight` if the recorded `change` is of a kind that the orchestrator proposes.
-    pub fn note_recorded(&mut self, change: &ContainerCommand) {
+    /*>>on_command_recorded*/ pub fn note_recorded(&mut self, change: &ContainerCommand) {
         self.in_flight -= u32::from(change.is_decided() && self.in_flight > 0);
     }
 }

@@ -24,7 +24,7 @@ use switchyard_scenario::{
 use switchyard_trace::trace::AnySink;
 
 /// The maximum total number of versions across all services.
-const VERSIONS: usize = 10_000;
+/*>>MAX_VERSIONS*/ const VERSIONS: usize = 10_000;
 
 /// The immutable configuration of a service.
 pub(in crate::world) struct ServiceSetup {
@@ -51,7 +51,7 @@ impl ServiceSetup {
     }
 
     /// Builds the setup of every service of a validated scenario.
-    pub fn all(scenario: &Scenario) -> Result<Vec<Self>, String> {
+    /*>>from_scenario*/ pub fn all(scenario: &Scenario) -> Result<Vec<Self>, String> {
         let waves = scenario.waves().map_err(|(_, message)| message)?;
         let index_of =
             |name: &String| scenario.services.iter().position(|service| service.name == *name);
@@ -145,7 +145,7 @@ pub(in crate::world) struct Services {
     pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
     /// The sequence number of the latest request from an operator or an autoscaler.
-    orders: u16,
+    /*>>last_request_number*/ orders: u16,
     /// The amount of data that a node fetches per second; `None` if fetching takes no time.
     bandwidth: Option<f64>,
     seed: u64,
@@ -169,12 +169,12 @@ impl Services {
 
     /// Returns whether autoscalers may still use request sequence numbers. The last ones are
     /// reserved for scripts and operators.
-    pub fn has_orders_left(&self) -> bool {
+    /*>>has_request_numbers_left*/ pub fn has_orders_left(&self) -> bool {
         usize::from(self.orders) + 2 * STEPS < usize::from(u16::MAX)
     }
 
     /// Allocates the sequence number for a new request.
-    pub fn next_order(&mut self) -> u16 {
+    /*>>next_request_number*/ pub fn next_order(&mut self) -> u16 {
         self.orders += 1;
         self.orders
     }
@@ -189,7 +189,7 @@ impl Services {
         index as u16
     }
 
-    fn version(&mut self, image: &Image, fails: Option<&Fails>) -> Result<Version, String> {
+    /*>>build_version*/ fn version(&mut self, image: &Image, fails: Option<&Fails>) -> Result<Version, String> {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
         let to_model = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
@@ -200,7 +200,7 @@ impl Services {
             })
         };
         let image_index = self.intern_image(&image.name);
-        let size = &mut self.images[usize::from(image_index)].1;
+        let (_, size) = &mut self.images[usize::from(image_index)];
         *size = pod::image_bytes(image).max(*size);
         Ok(Version {
             image: image_index,
@@ -344,7 +344,7 @@ impl World {
 
     /// Puts the initial containers on the nodes that the scenario specifies. A container that does
     /// not fit becomes pending.
-    fn adopt_all(&mut self) {
+    /*>>place_initial_containers*/ fn adopt_all(&mut self) {
         let setup = Arc::clone(&self.setup);
         let names: BTreeMap<Arc<str>, NodeId> = (0..)
             .map(NodeId)

@@ -221,7 +221,7 @@ impl World {
 
     /// Puts the drafts of a serving node into its log, as one batch.
     #[inline(never)]
-    pub(in crate::world) fn flush_drafts(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /*>>propose_drafts*/ pub(in crate::world) fn flush_drafts(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return };
         if !replica.is_ready() || replica.next_unproposed == replica.next_draft {
             return;

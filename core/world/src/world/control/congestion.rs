@@ -30,7 +30,8 @@ impl World {
         let backlog = last_due.since(self.now);
         let is_overloaded = self.replicated_plane.as_ref().is_some_and(|plane| {
             let time_for_writes = |count: u64| plane.sync_time.0.saturating_mul(count);
-            backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(plane.params.patience()[0].0 / 3)
+            let [min_election_timeout, _] = plane.params.patience();
+backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(min_election_timeout.0 / 3)
                 && backlog.0 <= time_for_writes(held_batches as u64)
         });
         let is_slowed =
@@ -49,7 +50,7 @@ impl World {
     /// Records that a leader received `command`. Returns whether to drop it, because the leader is
     /// congested and has already proposed it in this term.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
+    /*>>should_drop_duplicate*/ pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
         let (task, attempt) = match *command {
             Command::Submit { task, .. } => (task, 0),
             Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => {

@@ -19,7 +19,7 @@ use switchyard_scenario::{Checksums, Disks};
 use switchyard_trace::trace::{AnySink, DiskEvent, EventKind, Site};
 
 /// The maximum number of corrupted entries on one disk.
-const DAMAGED_MAX: usize = 64;
+/*>>MAX_CORRUPTED_ENTRIES*/ const DAMAGED_MAX: usize = 64;
 
 pub(super) type RaftStorage = raft::Storage<Command, Arc<Ledger>>;
 
@@ -32,14 +32,14 @@ pub(super) fn snapshot_index(storage: &RaftStorage) -> Index {
 }
 
 /// Replaces the log entry at `index`, keeping the later entries.
-pub(super) fn overwrite(storage: &mut RaftStorage, index: Index, entry: &Entry<Command>) {
+/*>>overwrite_entry*/ pub(super) fn overwrite(storage: &mut RaftStorage, index: Index, entry: &Entry<Command>) {
     let later = (index.0 + 1..).map_while(|later| storage.log.get(Index(later)));
     let entries = std::iter::once(entry).chain(later).cloned().collect();
     storage.log.append(index.previous(), entries);
 }
 
 impl Disk {
-    pub(super) fn raft(&self) -> Option<&RaftStorage> {
+    /*>>raft_storage*/ pub(super) fn raft(&self) -> Option<&RaftStorage> {
         if let AnyStorage::Raft(storage) = &self.storage { Some(storage) } else { None }
     }
 
@@ -56,7 +56,7 @@ impl Disk {
 
     /// Forgets the damage of entries that were overwritten, cut off, or replaced by a snapshot.
     #[inline(never)]
-    pub(super) fn forget_replaced(&mut self) {
+    /*>>prune_corrupted_entries*/ pub(super) fn forget_replaced(&mut self) {
         let AnyStorage::Raft(storage) = &self.storage else {
             return self.corrupted_entries.clear();
         };
@@ -79,14 +79,14 @@ impl Disk {
 
 impl World {
     /// Returns the scenario's `disks` settings, or the defaults.
-    pub(in crate::world) fn disks(&self) -> Disks {
+    /*>>disk_settings*/ pub(in crate::world) fn disks(&self) -> Disks {
         self.replicated_plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
     }
 
     /// Counts and emits an event about corrupted data, and returns it for use as the cause of later
     /// events.
     #[inline(never)]
-    pub(in crate::world) fn note_disk_event(
+    /*>>report_disk_event*/ pub(in crate::world) fn note_disk_event(
         &mut self,
         site: Site,
         event: DiskEvent,
@@ -122,12 +122,12 @@ impl World {
     ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let disk = &mut replica.disk;
-        let Some(id) = disk.corruptible_entry(from_end) else { return };
+        let Some(id @ (index, _)) = disk.corruptible_entry(from_end) else { return };
         disk.corrupted_entries
             .insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
         self.note_disk_event(
             Site::Control(control),
-            DiskEvent::EntryCorrupted { index: id.0.0 },
+            DiskEvent::EntryCorrupted { index: index.0 },
             None,
             sink,
         );

@@ -137,7 +137,7 @@ impl World {
     /// The others wait until all earlier writes are durable, except for messages and refusals that
     /// need not wait for the disk.
     #[inline]
-    pub(super) fn perform<P: LedgerProtocol>(
+    /*>>process_outbox*/ pub(super) fn perform<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         out: &mut Outbox<P>,
@@ -214,7 +214,8 @@ impl World {
             return;
         };
         // A node whose disk has stalled falls silent, so that the others replace it.
-        if replica.disk.full || replica.disk.sync_time >= plane.params.patience()[0] {
+        let [min_election_timeout, _] = plane.params.patience();
+if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
             return;
         }
         for (to, message) in
@@ -270,7 +271,7 @@ impl World {
 
     /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
     /// proposal's log position is known before its entry is applied.
-    fn respond<P: Protocol>(
+    /*>>handle_responses*/ fn respond<P: Protocol>(
         &mut self,
         control: ReplicaId,
         out: &Outbox<P>,

@@ -57,7 +57,7 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
     pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
     /// A pool of candidate vectors for reuse, so that a decision does not allocate.
-    pub spare_lists: Vec<Vec<Candidate>>,
+    /*>>candidate_list_pool*/ pub spare_lists: Vec<Vec<Candidate>>,
     /// The checker of safety invariants, which runs after every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
@@ -93,8 +93,9 @@ impl World {
         let mut initial_ledger = self.control_nodes[0].ledger.clone();
         initial_ledger.keep_sessions(sessions as usize, gateway.first_sessions());
         let initial_ledger = Arc::new(initial_ledger);
-        let nominates = |step: &Step| {
-            matches!(step.input, Input::Timeout(_)) && step.at.0 < params.patience()[0].0
+        let [min_election_timeout, _] = params.patience();
+let nominates = |step: &Step| {
+            matches!(step.input, Input::Timeout(_)) && step.at.0 < min_election_timeout.0
         };
         let plane = ReplicatedPlane {
             params,
@@ -183,7 +184,7 @@ impl World {
     }
 
     /// Adds a control node that is down and not yet a member.
-    pub(in crate::world) fn add_control(&mut self, region: RegionId) {
+    /*>>add_control_node*/ pub(in crate::world) fn add_control(&mut self, region: RegionId) {
         let Some(plane) = &self.replicated_plane else { return };
         let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
         let rng = Rng::stream(plane.seed, &format!("control/{name}"));

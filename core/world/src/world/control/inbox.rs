@@ -72,7 +72,7 @@ impl Replica {
     }
 
     /// Returns whether the replica handles a new input immediately instead of queueing it.
-    fn reads_at_once(&self) -> bool {
+    /*>>handles_input_at_once*/ fn reads_at_once(&self) -> bool {
         self.is_ready() && self.delay.is_zero() && self.inbox.is_empty()
     }
 }
@@ -107,7 +107,7 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn reads_at_once(&self, control: ReplicaId) -> bool {
+    /*>>handles_input_at_once*/ fn reads_at_once(&self, control: ReplicaId) -> bool {
         self.control_nodes[control.index()]
             .replica
             .as_ref()
@@ -185,7 +185,7 @@ impl World {
     }
 
     /// Starts the processing delay for a slow node's next inbox entry, unless the node is busy.
-    fn process_inbox(&mut self, control: ReplicaId) {
+    /*>>start_processing_delay*/ fn process_inbox(&mut self, control: ReplicaId) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.skip_stale_timers();
         let idle = replica.busy_timer == TimerId::NONE && !replica.inbox.is_empty();
@@ -214,7 +214,7 @@ impl World {
     }
 
     /// Sets the processing delay of a control node for each message and timer.
-    pub(in crate::world) fn slow_control(
+    /*>>set_processing_delay*/ pub(in crate::world) fn slow_control(
         &mut self,
         control: ReplicaId,
         delay: Duration,
@@ -227,7 +227,7 @@ impl World {
         self.drain_inbox(control, sink);
     }
 
-    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready.
+    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. A timer of the kind `Alarm::Expiry` is never deferred.
     #[inline(never)]
     pub(in crate::world) fn on_replica_timer(
         &mut self,
@@ -252,7 +252,7 @@ impl World {
         self.fire(control, index, sink);
     }
 
-    fn fire(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
+    /*>>fire_timer*/ fn fire(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else {
             return;
@@ -264,7 +264,7 @@ impl World {
 
     /// Resumes a paused node: handles its waiting inputs, and then fires the timers that expired in
     /// the meantime and have not been reset.
-    pub(in crate::world) fn catch_up(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /*>>catch_up_after_pause*/ pub(in crate::world) fn catch_up(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.drain_inbox(control, sink);
         self.on_synced(control, sink);
         self.fire_overdue(control, sink);

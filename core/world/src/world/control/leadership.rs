@@ -221,7 +221,7 @@ impl World {
 
     /// Resends the orders for all assigned tasks and placed containers, and takes them away from
     /// nodes that are down or removed.
-    fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /*>>resend_orders*/ fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let assigned =
             ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
@@ -434,7 +434,7 @@ impl World {
     }
 
     /// Notifies the gateway that `session` is closed.
-    pub(in crate::world) fn send_expired(
+    /*>>send_session_expired*/ pub(in crate::world) fn send_expired(
         &mut self,
         control: ReplicaId,
         session: SessionId,

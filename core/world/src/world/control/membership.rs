@@ -92,18 +92,18 @@ impl World {
     }
 
     /// Returns the ID of the control node called `name`, whether or not the node exists yet.
-    fn member(&self, name: &str) -> Result<ReplicaId, String> {
+    /*>>member_id_by_name*/ fn member(&self, name: &str) -> Result<ReplicaId, String> {
         self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 
     /// Returns the membership according to the leader.
-    pub(in crate::world) fn members(&self) -> Option<Membership> {
+    /*>>leader_membership*/ pub(in crate::world) fn members(&self) -> Option<Membership> {
         let replica = self.control_nodes[self.leader()?.index()].replica.as_ref()?;
         replica.process.as_ref().map(|process| process.view().membership)
     }
 
     /// Creates and starts control nodes until there are `count` of them.
-    fn make_controls(&mut self, count: usize, sink: &mut AnySink<'_>) {
+    /*>>ensure_control_nodes*/ fn make_controls(&mut self, count: usize, sink: &mut AnySink<'_>) {
         for index in self.control_nodes.len()..count {
             let control = ReplicaId(index as u8);
             self.add_control(self.setup.control_region);
@@ -134,7 +134,7 @@ impl World {
 
     /// Runs the operator, which asks the leader for the next step towards the target membership.
     #[inline(never)]
-    pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
+    /*>>run_membership_operator*/ pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
         let Some((goal, method)) =
             self.replicated_plane.as_ref().and_then(|plane| plane.target_voters)
         else {

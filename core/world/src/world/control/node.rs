@@ -90,7 +90,7 @@ pub(in crate::world) struct HeldEffects {
 }
 
 impl HeldEffects {
-    pub fn writes(&self) -> usize {
+    /*>>write_count*/ pub fn writes(&self) -> usize {
         self.effects.effects().iter().filter(|effect| matches!(effect, Effect::Persist(_))).count()
     }
 }
@@ -240,8 +240,8 @@ impl Replica {
         self.process.is_some()
     }
 
-    /// Returns the number of writes that are not yet durable.
-    pub fn unsynced(&self) -> u32 {
+    /// Returns the number of writes that the disk has not acknowledged yet.
+    /*>>pending_write_count*/ pub fn unsynced(&self) -> u32 {
         self.held_effects.iter().map(HeldEffects::writes).sum::<usize>() as u32
     }
 }

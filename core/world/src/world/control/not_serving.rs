@@ -20,7 +20,7 @@ use switchyard_trace::trace::PolicyFamily;
 const LONG_LAPSE: Duration = Duration::SECOND;
 
 #[derive(Clone)]
-pub(in crate::world) struct NotServing {
+/*>>LapsedPrimary*/ pub(in crate::world) struct NotServing {
     /// The dispatcher as it was when the lapse began.
     pub dispatcher: Dispatcher,
     /// The choices of load balancer and predictor that were active when the lapse began.
@@ -34,7 +34,7 @@ pub(in crate::world) struct NotServing {
 }
 
 impl NotServing {
-    pub fn choices(ledger: &Ledger) -> [Option<u16>; 2] {
+    /*>>policy_choices*/ pub fn choices(ledger: &Ledger) -> [Option<u16>; 2] {
         [PolicyFamily::Balance, PolicyFamily::Predict].map(|family| ledger.policy(family))
     }
 }

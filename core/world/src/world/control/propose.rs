@@ -1,11 +1,7 @@
 //! Proposals: the control plane turns messages into commands, and acts on them once they are
 //! recorded.
 //!
-//! When the control plane is `none`, there is one copy of the ledger and a proposed command is
-//! applied at once. The consequences of a command are split in two, so that a replicated log can
-//! come between proposing and applying it. The `note_…` functions update the metrics and emit the
-//! event, once however many replicas there are. The `follow_…` functions perform the serving
-//! leader's side effects: updating its dispatcher, and sending orders and replies.
+//! When the control plane is `none`, there is one copy of the ledger and a proposed command is applied at once. The consequences of a command are split in two, so that a replicated log can come between proposing and applying it. `report_command` updates the metrics and emits the event, once however many replicas there are. `act_on_command` performs the serving leader's side effects: updating its dispatcher, and sending orders and replies.
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::stats::Sample;
@@ -82,7 +78,7 @@ impl World {
     /// Updates the metrics and emits the event for a command that is applied for the first time.
     /// Returns the event to use as the cause of later ones.
     #[inline(always)]
-    pub(in crate::world) fn note_command(
+    /*>>report_command*/ pub(in crate::world) fn note_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -187,7 +183,7 @@ impl World {
 
     /// Performs the serving leader's side effects for a command that it has applied.
     #[inline(always)]
-    pub(in crate::world) fn follow_command(
+    /*>>act_on_command*/ pub(in crate::world) fn follow_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -305,7 +301,7 @@ impl World {
     }
 
     #[inline]
-    fn note_finished(
+    /*>>report_task_completed*/ fn note_finished(
         &mut self,
         control: ReplicaId,
         id: TaskId,
@@ -392,7 +388,7 @@ impl World {
     }
 
     /// Releases a requeued task from its recorded node, and dispatches it again.
-    fn follow_requeue(
+    /*>>on_requeue_committed*/ fn follow_requeue(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -423,7 +419,7 @@ impl World {
         self.propose(control, Command::Reject { task }, context, sink);
     }
 
-    fn note_rejected(
+    /*>>report_task_rejected*/ fn note_rejected(
         &mut self,
         control: ReplicaId,
         id: TaskId,
@@ -450,7 +446,7 @@ impl World {
     }
 
     /// Emits the event for a client's duplicate of a submission that is already recorded.
-    pub(in crate::world) fn note_repeated(
+    /*>>report_duplicate_submit*/ pub(in crate::world) fn note_repeated(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -469,7 +465,7 @@ impl World {
         self.emit(sink, Site::Control(control), cause, kind).or(cause)
     }
 
-    pub(in crate::world) fn note_fenced(
+    /*>>report_fenced*/ pub(in crate::world) fn note_fenced(
         &mut self,
         control: ReplicaId,
         command: &Command,

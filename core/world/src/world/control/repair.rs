@@ -35,7 +35,7 @@ pub(in crate::world) struct RepairState {
 
 /// A repair request or reply for one log entry.
 #[derive(Clone)]
-pub(in crate::world) struct Repair {
+/*>>RepairPacket*/ pub(in crate::world) struct Repair {
     entry_id: EntryId,
     /// The content of a reply; `None` in a request.
     answer: Option<Answer>,
@@ -82,7 +82,7 @@ impl Replica {
     }
 }
 
-fn install(storage: &mut RaftStorage, snapshot: &raft::Snapshot<Arc<Ledger>>) {
+/*>>install_snapshot*/ fn install(storage: &mut RaftStorage, snapshot: &raft::Snapshot<Arc<Ledger>>) {
     // A replica must never hold data from a term later than its current term.
     if storage.current_term < snapshot.last_included_term {
         storage.write(raft::Write::Vote {
@@ -115,8 +115,8 @@ impl World {
         let Some(&entry_id) = replica.disk.corrupted_entries.first() else {
             return self.start_replica(control, cause, sink);
         };
-        let timer = self.event_queue.set(
-            self.now + plane.params.patience()[0],
+        let [min_election_timeout, _] = plane.params.patience();
+let timer = self.event_queue.set(self.now + min_election_timeout,
             Rank::Timer,
             Timer::Repair(control),
         );
@@ -177,7 +177,7 @@ impl World {
             return;
         }
         let site = Site::Control(control);
-        let index = entry_id.0;
+        let (index, _) = entry_id;
         let corrupted_before = disk.corrupted_entries.len();
         let event = match answer {
             Answer::Copy(entry) => {

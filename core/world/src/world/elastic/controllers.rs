@@ -9,7 +9,7 @@ use switchyard_trace::trace::Retirement;
 
 impl World {
     /// Returns the latest iteration of a horizontal autoscaler, or `None` before its first.
-    pub fn scaling_turn(&self, autoscaler: usize) -> Option<ScalingTurn> {
+    /*>>last_autoscaler_iteration*/ pub fn scaling_turn(&self, autoscaler: usize) -> Option<ScalingTurn> {
         self.scalers().get(autoscaler)?.last_turn
     }
 
@@ -37,7 +37,7 @@ impl World {
 
     /// Returns the pool's index in the scenario and the joining time of each node that is being
     /// provisioned.
-    pub fn ordered_nodes(&self) -> Vec<(usize, Time)> {
+    /*>>provisioning_nodes*/ pub fn ordered_nodes(&self) -> Vec<(usize, Time)> {
         let orders = self.is_elastic().then(|| &self.elastic().pools.orders);
         orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()
     }

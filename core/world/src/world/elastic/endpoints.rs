@@ -186,11 +186,11 @@ impl World {
         elastic.fixed_endpoints = fixed;
     }
 
-    pub(in crate::world) fn endpoints_of(&self, class: ClassId) -> Option<&Endpoints> {
+    /*>>class_endpoints*/ pub(in crate::world) fn endpoints_of(&self, class: ClassId) -> Option<&Endpoints> {
         self.all_endpoints().find(|endpoints| endpoints.class == class)
     }
 
-    pub(in crate::world) fn endpoints_for(&self, task: TaskId) -> Option<&Endpoints> {
+    /*>>task_endpoints*/ pub(in crate::world) fn endpoints_for(&self, task: TaskId) -> Option<&Endpoints> {
         self.endpoints_of(self.class_of(task)?)
     }
 
@@ -234,7 +234,7 @@ impl World {
 
     /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1
     /// when it ends.
-    pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
+    /*>>adjust_backlog*/ pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
         let Some(task) = self.tasks.get_mut(task) else { return };
         let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));

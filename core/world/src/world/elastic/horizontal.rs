@@ -40,7 +40,7 @@ pub(super) struct Scaler {
     pub view: AutoscalerView,
     /// The latest iteration. This field and `loads` are only for display, and no decision depends
     /// on them.
-    pub last_turn: Option<ScalingTurn>,
+    /*>>last_iteration*/ pub last_turn: Option<ScalingTurn>,
     pub loads: Vec<(Time, f64)>,
     /// The sum of the desired replica counts over all `iterations` so far.
     pub desired_sum: u64,
@@ -60,9 +60,8 @@ pub(super) struct Scaler {
 }
 
 impl World {
-    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, the
-    /// percentage that `spec` cannot hold.
-    pub(super) fn scaler(
+    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, its percentage if that is above 255 and so does not fit in `spec`.
+    /*>>new_scaler*/ pub(super) fn scaler(
         &self,
         spec: &Horizontal,
         up_percents: impl Iterator<Item = Option<u32>>,
@@ -142,7 +141,7 @@ impl World {
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
         let recommendation = (recommended, basis);
         let replicas = (from, from);
-        let turn = ScalingTurn {
+        let iteration = ScalingTurn {
             at: now,
             measured,
             by_metric,
@@ -150,14 +149,14 @@ impl World {
             replicas,
             limit: None,
         };
-        scaler.last_turn = Some(turn);
+        scaler.last_turn = Some(iteration);
         if !may_act || scaler.last_change.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second request would be based on a replica count that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
         let to = step.desired as u16;
         let limit = limit_of(step, spec);
-        scaler.last_turn = Some(ScalingTurn { replicas: (from, to), limit, ..turn });
+        scaler.last_turn = Some(ScalingTurn { replicas: (from, to), limit, ..iteration });
         let has_new_limit = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
         if to == from && !has_new_limit {
             return;
@@ -260,7 +259,7 @@ impl Scaler {
             ScaleMetric::TotalBacklog => (ready, backlog),
         };
         let recommended = self.script.as_mut().map_or(recommended, |script| {
-            let value = measured.1;
+            let (_, value) = measured;
             let target = spec.target;
             let slots = self.slots;
             let service = spec.service.clone();
@@ -280,7 +279,7 @@ impl Scaler {
         (recommended.unwrap_or(current), amount / spec.target, measured)
     }
 
-    fn note_load(&mut self, now: Time, load: f64) {
+    /*>>record_load*/ fn note_load(&mut self, now: Time, load: f64) {
         if self.loads.len() == LOADS_MAX {
             self.loads = self.loads.iter().copied().step_by(2).collect();
         }
@@ -289,7 +288,7 @@ impl Scaler {
 
     /// Returns the largest of the replica counts from the metric, the forecast and the schedule,
     /// together with its source.
-    fn raise(
+    /*>>highest_recommendation*/ fn raise(
         &mut self,
         spec: &Horizontal,
         now: Time,

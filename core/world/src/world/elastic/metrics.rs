@@ -19,7 +19,7 @@ const INTERVAL_MAX: Duration = Duration::from_secs(5);
 /// The number of time series that `sample_trend` records.
 const SERIES_COUNT: usize = 6;
 
-pub(super) fn trend(until: Time) -> Trend {
+/*>>empty_trend*/ pub(super) fn trend(until: Time) -> Trend {
     Trend {
         width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)),
         lines: vec![Vec::new(); SERIES_COUNT],

@@ -139,7 +139,7 @@ impl World {
     /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout
     /// wants it, and otherwise drops it when that is safe. This also repeats proposals that were
     /// lost with their leader.
-    fn settle_unmapped(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /*>>resolve_unmapped_copies*/ fn settle_unmapped(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let unmapped = std::mem::take(&mut store!(self).unmapped);
         if unmapped.is_empty() {
             return;
@@ -209,7 +209,7 @@ impl World {
 
     /// Emits the event for a recorded move, and marks the old holder's copy as unmapped.
     #[inline(never)]
-    pub(in crate::world) fn note_shard_moved(
+    /*>>report_shard_moved*/ pub(in crate::world) fn note_shard_moved(
         &mut self,
         shard: u32,
         from: NodeId,

@@ -125,7 +125,7 @@ impl World {
         usize::from(self.elastic().spec.pools[pool].max).saturating_sub(existing)
     }
 
-    fn grow(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /*>>grow_pools*/ fn grow(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let spec = self.elastic().spec.clone();
         let mut pending = self.pending_at(control);
         if pending.is_empty() {
@@ -158,7 +158,7 @@ impl World {
         }
     }
 
-    fn pending_at(&self, control: ReplicaId) -> Vec<PendingDemand> {
+    /*>>pending_demand*/ fn pending_at(&self, control: ReplicaId) -> Vec<PendingDemand> {
         let node = &self.control_nodes[control.index()];
         let mut pending: Vec<PendingDemand> = Vec::new();
         let mut add = |service, demand| match pending.last_mut() {
@@ -184,7 +184,7 @@ impl World {
 
     /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their
     /// daemons. Leaves whatever does not fit in `pending`.
-    pub(super) fn pack(
+    /*>>pack_into_pool*/ pub(super) fn pack(
         &self,
         pool: &Pool,
         max_nodes: usize,
@@ -277,7 +277,7 @@ impl World {
 }
 
 /// Returns the hourly price of one node of `pool`.
-pub(super) fn price(pool: &Pool) -> f64 {
+/*>>node_price*/ pub(super) fn price(pool: &Pool) -> f64 {
     pool.node.price.unwrap_or(pool.node.cpu)
 }
 

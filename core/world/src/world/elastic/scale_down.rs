@@ -21,7 +21,7 @@ use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
 /// The time after which a drain is abandoned if containers or shards remain.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 /// The maximum number of nodes for which one iteration does a trial run of the scheduler.
-const TRIALS: usize = 30;
+/*>>MAX_TRIAL_RUNS*/ const TRIALS: usize = 30;
 
 impl World {
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
@@ -168,7 +168,7 @@ impl World {
         self.movable_on(node).next().is_some()
     }
 
-    pub(super) fn has_dispatched(&self, control: ReplicaId, node: NodeId) -> bool {
+    /*>>has_assigned_tasks*/ pub(super) fn has_dispatched(&self, control: ReplicaId, node: NodeId) -> bool {
         self.control_nodes[control.index()]
             .dispatcher
             .nodes
@@ -177,7 +177,7 @@ impl World {
     }
 
     /// Returns whether `node` has tasks that run outside containers.
-    fn holds_tasks(&self, node: NodeId) -> bool {
+    /*>>has_tasks_outside_containers*/ fn holds_tasks(&self, node: NodeId) -> bool {
         self.workers[node.index()].host_server.has_tasks()
     }
 
@@ -196,7 +196,7 @@ impl World {
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
     /// reason.
-    pub(super) fn retire(
+    /*>>retire_pool_node*/ pub(super) fn retire(
         &mut self,
         node: NodeId,
         reason: Retirement,
@@ -268,7 +268,7 @@ impl World {
         }
     }
 
-    pub(super) fn remove_member(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    /*>>remove_pool_node*/ pub(super) fn remove_member(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let member = self.pool_members().find(|member| member.node == node);
         let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else {
             return;

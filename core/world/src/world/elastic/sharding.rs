@@ -26,12 +26,12 @@ impl<'a> Sharding<'a> {
     }
 
     /// Returns the layout before the last change of members, or `None` if they have not changed.
-    pub fn previous(self) -> Option<&'a Layout> {
+    /*>>previous_layout*/ pub fn previous(self) -> Option<&'a Layout> {
         self.0.previous_layout.as_ref()
     }
 
     /// Returns whether `node` has a complete copy of `shard`.
-    pub fn has(self, node: NodeId, shard: u32) -> bool {
+    /*>>has_copy*/ pub fn has(self, node: NodeId, shard: u32) -> bool {
         self.0.has(node, shard)
     }
 
@@ -41,7 +41,7 @@ impl<'a> Sharding<'a> {
     }
 
     /// Returns the shard that `node` is receiving, its sender, and the event that began the copy.
-    pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
+    /*>>incoming_transfer*/ pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
         self.0.transfers.get(node.index())?.incoming()
     }
 }

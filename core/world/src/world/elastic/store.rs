@@ -81,7 +81,7 @@ pub(in crate::world) enum ShardRead {
 }
 
 impl ShardStore {
-    pub fn has(&self, node: NodeId, shard: u32) -> bool {
+    /*>>has_copy*/ pub fn has(&self, node: NodeId, shard: u32) -> bool {
         self.shards_by_node.get(node.index()).is_some_and(|shards| shards.contains(shard))
     }
 
@@ -243,7 +243,7 @@ impl World {
 
     /// Updates copies and transfers after a worker has crashed, paused, left or come back.
     #[inline(never)]
-    pub(in crate::world) fn on_holder_changed(
+    /*>>on_shard_holder_changed*/ pub(in crate::world) fn on_holder_changed(
         &mut self,
         node: NodeId,
         cause: Option<Seq>,

@@ -189,7 +189,7 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn holds_leases(&self) -> bool {
+    /*>>protocol_has_leases*/ pub(in crate::world) fn holds_leases(&self) -> bool {
         self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
     }
 

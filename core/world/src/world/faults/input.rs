@@ -383,7 +383,7 @@ impl World {
         self.propose_for_input(Command::RemoveNode { node }, cause, sink);
     }
 
-    fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
+    /*>>submit_from_input*/ fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
         let Some(class) = self.class_by_name(&submit.class) else { return };
         let mut attributes =
             self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
@@ -406,6 +406,6 @@ fn node_name(spec: &NodeSpec, copy: u16) -> Option<String> {
 }
 
 /// Converts `resources` from thousandths to the scenario's units: processors, memory, disk.
-pub(in crate::world) fn amounts(resources: &Resources) -> [f64; 3] {
+/*>>to_scenario_units*/ pub(in crate::world) fn amounts(resources: &Resources) -> [f64; 3] {
     resources.amounts().map(|amount: f64| amount / 1_000.0)
 }

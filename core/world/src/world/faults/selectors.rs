@@ -95,7 +95,7 @@ impl World {
 
     /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a
     /// selector is returned as it is.
-    fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
+    /*>>selected_names*/ fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
         let controls = self.selected_controls(selector).filter(|_| input.applies_to_any_node());
         let names: Vec<_> = self.selected_workers(text).chain(controls).collect();

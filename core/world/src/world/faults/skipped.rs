@@ -31,7 +31,7 @@ impl World {
     /// Returns all notes of the run: the given `notes` about the input, followed by those about
     /// skipped steps.
     #[doc(hidden)]
-    pub fn notes_after(&self, mut notes: Vec<Note>) -> Vec<Note> {
+    /*>>append_skipped_step_notes*/ pub fn notes_after(&self, mut notes: Vec<Note>) -> Vec<Note> {
         notes.extend_from_slice(&self.skipped_steps.notes);
         notes
     }

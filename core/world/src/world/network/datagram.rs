@@ -48,7 +48,7 @@ impl PacketContent {
 
     /// Returns whether the message grants or refuses a request, or `None` if it is not such an
     /// answer.
-    pub fn grants(&self) -> Option<bool> {
+    /*>>is_granted*/ pub fn grants(&self) -> Option<bool> {
         if let Self::Protocol(message) = self { message.grants() } else { None }
     }
 }
@@ -266,7 +266,7 @@ impl World {
     /// Returns whether node `control` would accept `content`. A node under repair accepts only
     /// repair messages.
     #[inline]
-    pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
+    /*>>accepts_packet*/ pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
         let replica = self.control_nodes[control.index()].replica.as_ref();
         replica.is_some_and(|replica| {
             replica.is_up()

@@ -14,7 +14,7 @@ use switchyard_scenario as scenario;
 use switchyard_trace::trace::{DropReason, Site};
 
 /// Default message latency between all sites when the control plane is replicated.
-pub const LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
+/*>>DEFAULT_REPLICATED_LATENCY*/ pub const LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
 
 /// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender
 /// repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are
@@ -42,7 +42,7 @@ pub(in crate::world) struct InFlight {
     pub due: Time,
     pub transit: Duration,
     /// Arrival time of the final transmission.
-    pub arrives: Time,
+    /*>>final_arrival*/ pub arrives: Time,
     /// Number of transmissions that are still to be lost.
     pub drops_before_delivery: u8,
     /// The reason why the current transmission will be dropped, if already known.
@@ -61,13 +61,12 @@ pub(in crate::world) struct Link {
     pub due: Time,
     /// Number of messages in flight.
     pub in_flight_count: u32,
-    /// Cached result of [`Network::is_cut`]. The next two fields cache [`Network::is_dead`] and
-    /// [`Network::impairment`], because every message needs all three.
+    /// Cached result of [`Network::is_cut`].
     pub is_cut: bool,
+    /// Cached result of [`Network::is_dead`].
     pub is_dead: bool,
-    /// The link's impairment. It is boxed, since few links have one and there are 2 or more links
-    /// for each worker.
-    pub impaired: Option<Box<LinkImpairment>>,
+    /// Cached result of [`Network::impairment`]. It is boxed, since few links have one and there are 2 or more links for each worker.
+    /*>>impairment*/ pub impaired: Option<Box<LinkImpairment>>,
 }
 
 /// Loss, duplication and delay on one link, in addition to those of the whole network.
@@ -99,9 +98,9 @@ pub(in crate::world) struct Network {
     indices: LinkTable,
     /// Cut links as `(from, to)`. Invariant: sorted in ascending order.
     cuts: Vec<(Site, Site)>,
-    impaired: Vec<LinkImpairment>,
+    /*>>impairments*/ impaired: Vec<LinkImpairment>,
     /// The time after which a dead link stays dead, or [`Time::NEVER`] if unknown.
-    pub repairs_end: Time,
+    /*>>last_link_change*/ pub repairs_end: Time,
 }
 
 impl Network {
@@ -137,7 +136,7 @@ impl Network {
     }
 
     /// Returns the slot and the in-flight message that event `sent_seq` sent.
-    pub fn find(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
+    /*>>find_in_flight*/ pub fn find(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
         self.in_flight
             .iter_mut()
             .find(|(_, flight)| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)

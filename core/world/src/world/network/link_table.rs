@@ -1,8 +1,6 @@
 //! A table from a sender and a receiver to the index of their link.
 //!
-//! One end of a link is a hub: the gateway or a control node. A hub has a row for each direction
-//! and kind of site, with 4 bytes for each site: 40 kB for 10,000 workers, and no key is hashed or
-//! stored.
+//! One end of a link is a hub: the gateway or a control node, or else the receiver. A hub has a row for each direction and kind of site, with 4 bytes for each site: 40 kB for 10,000 workers, and no key is hashed or stored.
 
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;
@@ -16,8 +14,7 @@ const INBOUND: u32 = 1 << 4;
 /// both sites are known at compile time; elsewhere it costs a `match` on each.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct LinkKey {
-    /// Bit fields, from highest to lowest: the hub's ID, [`INBOUND`], the hub's kind, the other
-    /// end's kind.
+    /// Bit fields: the hub's ID (from bit 5), [`INBOUND`] (bit 4), the hub's kind (bits 2 and 3), and the other end's kind (bits 0 and 1).
     row: u32,
     /// The other end's id.
     column: u32,
@@ -45,7 +42,7 @@ impl LinkKey {
 
     /// Returns the number that identifies the link's random streams. Simulation results depend on
     /// it.
-    pub fn stream(self) -> u64 {
+    /*>>rng_stream_id*/ pub fn stream(self) -> u64 {
         self.ends()
             .into_iter()
             .fold(0, |number, (kind, id)| number << 32 | u64::from(kind << 16 | id))

@@ -21,7 +21,7 @@ use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
 /// The time that a sender waits before it retransmits a lost message.
-pub const RETRY: Duration = Duration::from_millis(200);
+/*>>RETRANSMIT_DELAY*/ pub const RETRY: Duration = Duration::from_millis(200);
 
 /// Maximum number of consecutive random losses of one message.
 const LOSSES_MAX: u8 = 16;

@@ -119,7 +119,9 @@ impl World {
                 .max(replica.disk.sync_time);
             let round_trip =
                 self.round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
-            round_trip.saturating_mul(3) > plane.params.patience()[0].0 * 2
+            let [min_election_timeout, _] = plane.params.patience();
+// A round trip is too slow above two thirds of the shortest timeout.
+round_trip.saturating_mul(3) > min_election_timeout.0 * 2
                 || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
         if plane.params.waits_for_all()
@@ -142,7 +144,7 @@ impl World {
     }
 
     /// Returns the mean round-trip time between the regions that are furthest apart.
-    pub(super) fn round_trip(&self) -> Duration {
+    /*>>longest_round_trip*/ pub(super) fn round_trip(&self) -> Duration {
         Duration(self.setup.longest_latency().0.saturating_mul(2))
     }
 }

@@ -11,7 +11,7 @@ use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 /// The condition that an unfinished task is waiting for.
 pub(super) enum Wait {
     /// The task is running, is in transit, or waits for running tasks.
-    Turn,
+    /*>>Progressing*/ Turn,
     /// The task waits for another task of its graph.
     Dependency,
     /// The task has been blocked since the given time, for a legitimate reason.
@@ -252,7 +252,7 @@ impl<'a> LivenessSurvey<'a> {
         }
         let cache_key = (task.class, *demand);
         let entry =
-            self.cached_obstacle.filter(|entry| entry.0 == cache_key).unwrap_or_else(|| {
+            self.cached_obstacle.filter(|(key, _)| *key == cache_key).unwrap_or_else(|| {
                 (
                     cache_key,
                     world.placing_obstacle(
@@ -262,7 +262,8 @@ impl<'a> LivenessSurvey<'a> {
                     ),
                 )
             });
-        self.cached_obstacle.insert(entry).1
+        let (_, obstacle) = *self.cached_obstacle.insert(entry);
+obstacle
     }
 }
 

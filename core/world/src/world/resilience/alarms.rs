@@ -13,7 +13,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_scenario::{AlarmMetric, AlarmRule};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
-const EVALUATIONS: usize = 60;
+/*>>EVALUATIONS_PER_WINDOW*/ const EVALUATIONS: usize = 60;
 
 /// Number of evaluations in the short window of a multiwindow burn-rate alert.
 const SHORT_WINDOW_EVALUATIONS: usize = EVALUATIONS / 12;

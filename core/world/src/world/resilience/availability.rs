@@ -85,7 +85,8 @@ impl World {
             downtime: unavailability * YEAR_MINUTES,
             mttr: ratio(downtime.0, units.metrics.outages) / 1e6,
             price: price(spares),
-            options: (spares.saturating_sub(2)..).take(4).map(option).collect(),
+            // Four consecutive numbers of spares, starting up to two below the actual one.
+options: (spares.saturating_sub(2)..).take(4).map(option).collect(),
             ..units.metrics
         }
     }

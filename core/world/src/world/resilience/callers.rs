@@ -36,7 +36,7 @@ pub(super) struct ClientId {
 
 /// The scenario's settings for the clients of one source.
 #[derive(Clone, Default)]
-pub(super) struct Spec {
+/*>>ClientSpec*/ pub(super) struct Spec {
     seed: u64,
     pub service: Option<Sampler>,
     keys: Option<KeySampler>,
@@ -45,14 +45,14 @@ pub(super) struct Spec {
     end: Option<Time>,
     pub calls: Vec<CallStage>,
     pub holds_worker: bool,
-    pub patience: Option<Sampler>,
+    /*>>abandon_after*/ pub patience: Option<Sampler>,
     /// Number of tiers upstream of this source in the call graph.
     pub depth: usize,
     /// The workers that serve this source, in ascending order. Empty means all workers.
     pub nodes: Vec<NodeId>,
     pub timeout: Option<Duration>,
     retry: Option<RetryPolicy>,
-    pub poison: f64,
+    /*>>poison_probability*/ pub poison: f64,
 }
 
 #[derive(Clone)]
@@ -66,7 +66,7 @@ pub(super) struct ClientGroup {
 }
 
 #[derive(Clone, Default)]
-pub(super) struct Caller {
+/*>>ClientState*/ pub(super) struct Caller {
     pub guards: Vec<(u8, Box<dyn Gate>)>,
     /// The client's attempt counts, which are passed to its guards.
     pub load: Call,
@@ -116,11 +116,11 @@ impl Caller {
 }
 
 impl Resilience {
-    pub(super) fn group(&mut self, client: ClientId) -> &mut ClientGroup {
+    /*>>client_group_mut*/ pub(super) fn group(&mut self, client: ClientId) -> &mut ClientGroup {
         &mut self.client_groups[usize::from(client.source)]
     }
 
-    pub(super) fn caller(&mut self, client: ClientId) -> &mut Caller {
+    /*>>client_mut*/ pub(super) fn caller(&mut self, client: ClientId) -> &mut Caller {
         &mut self.group(client).clients[client.number as usize]
     }
 
@@ -242,7 +242,7 @@ impl World {
         let mut held = Vec::new();
         for caller in state!(self).client_groups.iter_mut().flat_map(|group| &mut group.clients) {
             caller.guards.clone_from(&guards);
-            caller.view.circuit = guards.iter().find_map(|guard| guard.1.circuit());
+            caller.view.circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
             held.extend(std::mem::take(&mut caller.held_requests));
         }
         for request in held {
@@ -251,14 +251,14 @@ impl World {
     }
 
     /// Emits an event if the client's circuit breaker has changed state.
-    pub(super) fn emit_circuit(
+    /*>>emit_circuit_change*/ pub(super) fn emit_circuit(
         &mut self,
         client: ClientId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let Caller { guards, view, .. } = state!(self).caller(client);
-        let circuit = guards.iter().filter_map(|guard| guard.1.circuit()).max();
+        let circuit = guards.iter().filter_map(|(_, guard)| guard.circuit()).max();
         if let Some(state) =
             circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
         {
@@ -280,7 +280,7 @@ impl World {
 
     /// Starts an open-loop request.
     #[inline(never)]
-    pub(in crate::world) fn start_open_request(
+    /*>>start_open_loop_request*/ pub(in crate::world) fn start_open_request(
         &mut self,
         source: u16,
         (class, work, attributes): (ClassId, Duration, TaskAttributes),

@@ -114,7 +114,7 @@ impl World {
     }
 
     /// Sets the completion timer of `task` again, if it is still waiting on a worker.
-    fn wake_holder(&mut self, task: TaskId) {
+    /*>>wake_held_task*/ fn wake_holder(&mut self, task: TaskId) {
         let Some(node) =
             state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take())
         else {

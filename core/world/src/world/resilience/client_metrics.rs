@@ -31,7 +31,7 @@ pub(super) struct Counters {
 }
 
 #[derive(Clone)]
-pub(super) struct ClientTally {
+/*>>ClientStats*/ pub(super) struct ClientTally {
     pub counters: Counters,
     pub wasted: Duration,
     useful: Duration,
@@ -57,6 +57,7 @@ impl Default for ClientTally {
                 requests: 0,
                 last: None,
             }),
+            // One series for each `TrendLine`.
             trend: TrendBuilder::new(4, Duration::from_millis(500), |a, b| a + b),
             outages: Outages::default(),
         }
@@ -64,7 +65,7 @@ impl Default for ClientTally {
 }
 
 impl ClientTally {
-    pub fn count(&mut self, now: Time, line: TrendLine) {
+    /*>>add_to_trend*/ pub fn count(&mut self, now: Time, line: TrendLine) {
         self.trend.add(now, line as usize, 1.0);
     }
 
@@ -144,7 +145,7 @@ impl World {
             ..metrics
         };
         let client = |caller: &Caller| ClientView {
-            limit: caller.guards.iter().filter_map(|guard| guard.1.limit()).min(),
+            limit: caller.guards.iter().filter_map(|(_, guard)| guard.limit()).min(),
             ..caller.view
         };
         ClientFigures {
@@ -196,7 +197,7 @@ impl Resilience {
         }
     }
 
-    pub(super) fn count_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
+    /*>>count_request_end*/ pub(super) fn count_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
         let metrics = &mut self.group(client).metrics;
         metrics.answered += u64::from(answered);
         metrics.failed += u64::from(!answered);

@@ -18,11 +18,11 @@ use switchyard_trace::trace::AnySink;
 /// Maximum number of workers whose suspicion level is plotted.
 const PLOTTED_MAX: usize = 12;
 /// Number of [`Silence`] curves kept for each plotted worker.
-const SILENCES_MAX: usize = 24;
+/*>>MAX_SUSPICION_CURVES*/ const SILENCES_MAX: usize = 24;
 
 /// Samples of the suspicion level between two heartbeats. They include the start, the end, and the
 /// deadline if it passed.
-pub(super) type Silence = [(Time, f32); 10];
+/*>>SuspicionCurve*/ pub(super) type Silence = [(Time, f32); 10];
 
 #[derive(Clone)]
 pub(super) struct Detection {
@@ -43,7 +43,7 @@ pub(super) struct Detection {
     time_to_suspect: Mean,
     trend: TrendBuilder,
     /// Recent suspicion curves of each worker, oldest first. They are used only for display.
-    pub silences: [VecDeque<Silence>; PLOTTED_MAX],
+    /*>>suspicion_curves*/ pub silences: [VecDeque<Silence>; PLOTTED_MAX],
 }
 
 impl Detection {
@@ -129,7 +129,7 @@ impl World {
     }
 
     /// Returns whether the workers monitor each other with a membership protocol.
-    pub(in crate::world) fn has_peers(&self) -> bool {
+    /*>>uses_membership_protocol*/ pub(in crate::world) fn has_peers(&self) -> bool {
         self.active_policies.policies.detector.is_some() && self.active_policies.heartbeat.is_none()
     }
 
@@ -159,8 +159,7 @@ impl World {
         self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
     }
 
-    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was
-    /// started, and resets the monitor. Returns whether the worker now counts as alive.
+    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was started, and resets the monitor. Returns whether the monitor now considers the worker alive, or `false` without a heartbeat-based detector.
     #[inline(never)]
     pub(in crate::world) fn feed_monitor(
         &mut self,
@@ -206,7 +205,7 @@ impl World {
 
     /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around
     /// the deadline, where the φ accrual curve is steep.
-    pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
+    /*>>current_suspicion_curve*/ pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
         let from =
             self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
         self.with_monitor(control, node, |monitor| {
@@ -218,7 +217,7 @@ impl World {
         })
     }
 
-    fn record_silence(&mut self, control: ReplicaId, node: NodeId) {
+    /*>>record_suspicion_curve*/ fn record_silence(&mut self, control: ReplicaId, node: NodeId) {
         if node.index() < PLOTTED_MAX
             && let Some(silence) = self.silence(control, node)
             && let Some(detection) = &mut state!(self).detection
@@ -231,7 +230,7 @@ impl World {
         }
     }
 
-    pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
+    /*>>on_detector_half_period*/ pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
         let nodes = self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64
             + u64::from(self.has_peers());
         let Some(half_period) = state!(self)
@@ -254,7 +253,7 @@ impl World {
         }
     }
 
-    pub(super) fn note_health(&mut self, node: NodeId) {
+    /*>>record_worker_health*/ pub(super) fn note_health(&mut self, node: NodeId) {
         let Some(detection) = &mut state!(self).detection else { return };
         if self.workers[node.index()].is_healthy() {
             detection.failed.remove(&node);

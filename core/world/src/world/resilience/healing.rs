@@ -72,9 +72,9 @@ impl World {
 
     fn arm_healers(&mut self) {
         let healing = &mut state!(self).healing;
-        let next = healing.rules.iter().filter_map(|rule| rule.1.next()).min();
-        if healing.timer.map(|timer| timer.0) != next {
-            self.event_queue.cancel(healing.timer.map_or(TimerId::NONE, |timer| timer.1));
+        let next = healing.rules.iter().filter_map(|(_, rule)| rule.next()).min();
+        if healing.timer.map(|(due, _)| due) != next {
+            self.event_queue.cancel(healing.timer.map_or(TimerId::NONE, |(_, id)| id));
             state!(self).healing.timer = next.map(|at| (at, self.set_timer_at(at, Timer::Heal)));
         }
     }
@@ -102,7 +102,7 @@ impl World {
         }
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
         for index in 0..state!(self).healing.rules.len() {
-            let (heal, ref mut rule) = state!(self).healing.rules[index];
+            let (policy_index, ref mut rule) = state!(self).healing.rules[index];
             let mut cx = Context { now, nodes, loads: &loads, remedies: Vec::new() };
             if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
                 rule.on(&mut cx, signal);
@@ -110,7 +110,7 @@ impl World {
             for remedy in cx.remedies {
                 let site = self.serving_control().map_or(Site::Gateway, Site::Control);
                 let event_seq =
-                    self.emit_incident(sink, site, cause, Incident::Healed { heal, remedy });
+                    self.emit_incident(sink, site, cause, Incident::Healed { heal: policy_index, remedy });
                 self.start_remedy(remedy, event_seq);
             }
         }

@@ -12,13 +12,13 @@ use switchyard_trace::trace::{AnySink, Incident, Part, Site};
 
 /// A deferred action that is not part of the scenario's script.
 #[derive(Clone)]
-pub(super) enum Action {
+/*>>DeferredAction*/ pub(super) enum Action {
     Input(Box<Input>),
     Remedy(Remedy),
 }
 
 impl World {
-    pub(super) fn defer(&mut self, after: Duration, action: Action, cause: Option<Seq>) {
+    /*>>defer_action*/ pub(super) fn defer(&mut self, after: Duration, action: Action, cause: Option<Seq>) {
         let actions = &mut state!(self).actions;
         let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
         actions.insert(number, (action, cause));
@@ -51,7 +51,7 @@ impl World {
 
     /// Validates an input that has an [`Input::resilience_key`].
     #[inline(never)]
-    pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
+    /*>>check_resilience_input*/ pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
         let context = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
             has_graph: self.setup.graph.is_some(),

@@ -179,7 +179,8 @@ impl<'a> RoundBuilder<'a> {
         let setup = &census.setup[service.index()];
         let mut template = setup.pod.clone();
         let image = self.world.services.get(service, version).image;
-        template.containers[0].image = self.world.services.images[usize::from(image)].0.to_string();
+        let (image_name, _) = &self.world.services.images[usize::from(image)];
+template.containers[0].image = image_name.to_string();
         template.tolerations = pod::tolerations_for_taints(&template.tolerations, &self.taints);
         if setup.by_version {
             pod::mark_version(&mut template, &setup.spec.name, version);
@@ -199,7 +200,7 @@ impl<'a> RoundBuilder<'a> {
 
     /// Chooses a node for a container and reserves its resources. Returns the node, if any, and the
     /// index of this attempt within the round.
-    pub fn choose(&mut self, census: &ContainerCensus, key: TemplateKey) -> (Option<NodeId>, u32) {
+    /*>>choose_node*/ pub fn choose(&mut self, census: &ContainerCensus, key: TemplateKey) -> (Option<NodeId>, u32) {
         let attempt = self.round.attempts as u32;
         let template = self.template(census, key);
         self.round.attempts += 1;
@@ -213,7 +214,7 @@ impl<'a> RoundBuilder<'a> {
     }
 
     /// Returns each node's verdict for a container with the template `key`.
-    pub fn ruled_out(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
+    /*>>node_verdicts*/ pub fn ruled_out(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
         let template = self.template(census, key);
         self.round
             .scheduler
@@ -305,7 +306,7 @@ fn held_by_tasks(
 
 /// Reduces a node's `rejections` to one verdict: `Down` if it is unreachable, and otherwise that of
 /// the first filter that rejected it.
-fn summary(rejections: &[kube::Rejection]) -> Verdict {
+/*>>summarise_rejections*/ fn summary(rejections: &[kube::Rejection]) -> Verdict {
     let is_down = |rejection: &kube::Rejection| matches!(&rejection.reason, Reason::Untolerated { key, .. } if key == UNREACHABLE);
     if rejections.iter().any(is_down) {
         return Verdict::Down;

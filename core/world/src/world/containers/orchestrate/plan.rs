@@ -75,7 +75,7 @@ impl World {
 
     /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers
     /// that the budgets protect.
-    fn drains(
+    /*>>plan_drains*/ fn drains(
         &self,
         control: ReplicaId,
         census: &ContainerCensus,
@@ -118,7 +118,7 @@ impl World {
 
     /// Plans the placement of pending containers, highest priority first, and preempts others for
     /// one that fits nowhere.
-    fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
+    /*>>plan_placements*/ fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| {
             record.status == ContainerStatus::Pending && record.stop.is_none()
@@ -140,11 +140,9 @@ impl World {
         let mut min_priority = i32::MIN;
         for (container, record) in waiting {
             let service = record.service;
-            let group = (
-                service,
-                if census.setup[service.index()].is_daemon() { record.replica } else { 0 },
-            );
-            let template_key = (service, record.version, group.1);
+            let daemon_replica = if census.setup[service.index()].is_daemon() { record.replica } else { 0 };
+let group = (service, daemon_replica);
+let template_key = (service, record.version, daemon_replica);
             if priority(service) < min_priority {
                 continue;
             }
@@ -205,7 +203,7 @@ impl World {
     }
 
     /// Returns the commands that record completed rollouts and completed drains.
-    fn milestones(&self, control: ReplicaId, census: &ContainerCensus) -> Vec<ContainerCommand> {
+    /*>>completion_commands*/ fn milestones(&self, control: ReplicaId, census: &ContainerCensus) -> Vec<ContainerCommand> {
         let mut changes = Vec::new();
         for (index, record) in census.containers.services().iter().enumerate() {
             let version = record.version;
@@ -242,7 +240,7 @@ impl World {
 
 /// Returns the next commands of a shutdown, which first stops the services without remaining
 /// dependents.
-fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
+/*>>shutdown_commands*/ fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut changes = Vec::new();
     for (_, containers) in
         census.by_service.iter().enumerate().filter(|(index, _)| census.may_stop(*index))

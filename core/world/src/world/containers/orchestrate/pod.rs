@@ -72,7 +72,7 @@ pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
 
 /// Adds the labels by which Kubernetes distinguishes the versions of a service. Version 0 keeps any
 /// such labels that it already has.
-pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
+/*>>add_version_labels*/ pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
     for key in VERSION_LABELS {
         if version > 0 || !pod.labels.contains_key(key) {
             pod.labels.insert(key.to_owned(), format!("{service}-{version}"));
@@ -101,7 +101,7 @@ pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
 }
 
 /// Returns a selector for the containers of the same service as `pod`.
-pub(super) fn same_service(pod: &PodTemplate) -> Selector {
+/*>>same_service_selector*/ pub(super) fn same_service(pod: &PodTemplate) -> Selector {
     [Requirement::equals(SERVICE_LABEL, pod.labels[SERVICE_LABEL].clone())].into_iter().collect()
 }
 

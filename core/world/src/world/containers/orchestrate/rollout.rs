@@ -41,12 +41,12 @@ struct RolloutPlanner<'c, 'a> {
 }
 
 impl<'a> RolloutPlanner<'_, 'a> {
-    fn all(&self) -> &[ContainerEntry<'a>] {
+    /*>>containers*/ fn all(&self) -> &[ContainerEntry<'a>] {
         &self.census.by_service[self.service]
     }
 
     /// Returns the service's containers that are not being stopped permanently.
-    fn wanted(&self) -> Vec<ContainerEntry<'a>> {
+    /*>>wanted_containers*/ fn wanted(&self) -> Vec<ContainerEntry<'a>> {
         self.all().iter().copied().filter(|(_, record)| record.is_wanted()).collect()
     }
 
@@ -100,7 +100,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
         }
     }
 
-    fn rolling(&mut self) {
+    /*>>plan_rolling*/ fn rolling(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
         let (new, old): (Vec<_>, Vec<_>) =
@@ -132,7 +132,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
     /// Plans an ordered service, which starts one container at a time in replica order and stops
     /// them in reverse order.
-    fn ordered(&mut self) {
+    /*>>plan_ordered*/ fn ordered(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
         let all = self.all();
@@ -165,7 +165,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
     /// Plans a daemon, which has one container on each eligible node, numbered after that node. An
     /// update stops old containers before replacing them, a few at a time.
-    fn daemon(&mut self) {
+    /*>>plan_daemon*/ fn daemon(&mut self) {
         let nodes = self.census.daemons.get(&self.service).map_or(&[][..], Vec::as_slice);
         let desired = nodes.len() as u16;
         let service = ServiceId(self.service as u16);
@@ -179,7 +179,8 @@ impl<'a> RolloutPlanner<'_, 'a> {
         let (retained, surplus): (Vec<_>, Vec<_>) =
             self.wanted().into_iter().partition(|(_, record)| wanted.contains(&record.replica));
         self.stop_some(surplus, usize::MAX, StopReason::Scaled);
-        let max_unavailable = self.census.setup[self.service].spec.update.bounds(desired).1.max(1);
+        let (_, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
+let max_unavailable = unavailable.max(1);
         let ready = retained.iter().filter(|(_, record)| record.is_ready()).count();
         let old = retained.into_iter().filter(|(_, record)| record.version != version);
         let (old, unready_old): (Vec<_>, Vec<_>) = old.partition(|(_, record)| record.is_ready());
@@ -200,7 +201,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
         self.all().iter().map(|(_, record)| failed(record)).sum()
     }
 
-    fn job(&mut self) {
+    /*>>plan_job*/ fn job(&mut self) {
         let limit = self.census.setup[self.service].spec.backoff_limit;
         if self.census.containers.services()[self.service].failed {
             let runs =
