@@ -40,7 +40,7 @@ pub(super) struct Scripts {
 }
 
 /// Passes the names of the classes and tenants to a policy's script.
-pub(super) fn share_names<F: Family>(
+/*>>pass_names_to_script*/ pub(super) fn share_names<F: Family>(
     policy: &mut Policy<F>,
     classes: &[String],
     tenants: &[String],
@@ -51,7 +51,7 @@ pub(super) fn share_names<F: Family>(
 }
 
 impl PolicyChoice {
-    pub(super) fn share_names(&mut self, classes: &[String], tenants: &[String]) {
+    /*>>pass_names_to_script*/ pub(super) fn share_names(&mut self, classes: &[String], tenants: &[String]) {
         match self {
             Self::Queue(policy) => share_names(policy, classes, tenants),
             Self::Balance(policy) => share_names(policy, classes, tenants),
@@ -87,7 +87,7 @@ impl World {
     }
 
     /// Returns whether scripts have written more than [`World::script_output`] keeps.
-    pub fn is_script_output_cut(&self) -> bool {
+    /*>>is_script_output_truncated*/ pub fn is_script_output_cut(&self) -> bool {
         self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_MAX)
     }
 

@@ -284,7 +284,8 @@ impl Setup {
     /// Returns the time to transfer `amount` thousandths of a data unit between two nodes.
     pub fn transfer_time(&self, amount: u64) -> Duration {
         let Some(bandwidth) = self.bandwidth else { return Duration::ZERO };
-        Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
+        // `bandwidth` is per second, and a `Duration` counts microseconds.
+Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
     }
 
     /// Returns the graph vertex of the listed task at `index` in `source`.
@@ -413,7 +414,8 @@ impl TaskAttributes {
         Features { class, tenant, estimate, priority, demand }
     }
 
-    pub const NONE: Self = Self {
+    /// The attributes of a task that specifies none: one processor and a weight of 1.
+    /*>>DEFAULT*/ pub const NONE: Self = Self {
         priority: 0,
         demand: Resources { cpu: 1_000, memory: 0, disk: 0 },
         deadline: None,
@@ -428,7 +430,7 @@ impl TaskAttributes {
 }
 
 /// Converts `amount` to thousandths, rounding to the nearest.
-pub(in crate::world) fn milli(amount: f64) -> u32 {
+/*>>to_thousandths*/ pub(in crate::world) fn milli(amount: f64) -> u32 {
     (amount * 1_000.0 + 0.5) as u32
 }
 

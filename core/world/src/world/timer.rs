@@ -25,12 +25,12 @@ pub(super) enum Timer {
     /// A control node asks its peers again for a corrupted entry.
     Repair(ReplicaId),
     /// The proposals that a leader refused are submitted to it again.
-    RetryDrafts(ReplicaId),
+    /*>>RetryProposals*/ RetryDrafts(ReplicaId),
     /// The operator checks the progress of a membership change.
     MembershipOperator,
     /// A request of the gateway times out without an answer.
     GatewayTimeout(u8, u32),
-    /// No leader acknowledged what a worker reported.
+    /// A worker checks for reports that no leader has acknowledged, and sends them again.
     ResendReports(NodeId),
     /// A worker may return the requests that it has refused.
     ReturnRefused(NodeId),
@@ -69,7 +69,7 @@ pub(super) enum Timer {
     /// A worker sends a heartbeat.
     Heartbeat(NodeId),
     /// A control node's failure detector checks how long a worker has been silent.
-    Suspect {
+    /*>>LivenessCheck*/ Suspect {
         control: ReplicaId,
         node: NodeId,
     },
@@ -83,25 +83,29 @@ pub(super) enum Timer {
     // Timers of the `resilience` module. A nested enum would make every timer larger.
     /// The think time of a closed-loop client ends.
     ThinkEnd(u16, u32),
-    /// The next attempt at a request.
+    /// A client makes its next attempt at a request.
     Attempt(RequestId),
+    /// A client gives up a request with this failure.
     GiveUp(RequestId, Failure),
+    /// An attempt times out at its client.
     Timeout(TaskId),
     /// A client withdraws its attempt, unless that has started.
-    Patience(TaskId),
+    /*>>Renege*/ Patience(TaskId),
     /// A reply has reached its client.
     Answer(TaskId),
     /// The admission delay of a task at the gateway ends.
     GatewayRelease(TaskId),
     /// A task's work is done, and it calls the next layer.
     CallNextLayer(TaskId),
-    /// The deadline of a running task.
+    /// The deadline of a running task passes.
     Expire(NodeId, TaskId),
     /// Half a period of the detector is over.
-    Detect,
+    /*>>DetectorHalfPeriod*/ Detect,
     /// A message of the membership protocol arrives.
     Datagram(u32),
+    /// The healing policies are due to run.
     Heal,
+    /// The alarm with this index is evaluated.
     Alarm(u16),
     /// A unit of a redundant service may fail.
     UnitFailure(NodeId),
@@ -109,7 +113,8 @@ pub(super) enum Timer {
     Takeover(NodeId),
     /// A failure domain fails or is repaired.
     FailureDomain(u16),
-    Action(u32),
+    /// The deferred action with this number is due.
+    /*>>DeferredAction*/ Action(u32),
     // Timers of the `elastic` module.
     /// The horizontal autoscaler with this index evaluates its metrics.
     ScaleService(u16),

@@ -6,7 +6,7 @@ use switchyard_scenario::RunConfig;
 use switchyard_world::expect::{claims, measured};
 use switchyard_world::world::World;
 
-/// The first request arrives at 100 ms.
+/// An arrival process of 10 requests a second, of which the first arrives at 100 ms.
 const TEN_A_SECOND: &str = "arrivals: {deterministic: {every: 100ms}}";
 
 fn config(yaml: &str) -> RunConfig {

@@ -18,8 +18,9 @@ fn run(parts: &[&str]) -> (Scenario, World) {
 }
 
 #[track_caller]
-fn check(parts: &[&str], expected: &[(&str, f64)]) {
-    let view = run(parts).1.view();
+/*>>assert_metrics*/ fn check(parts: &[&str], expected: &[(&str, f64)]) {
+    let (_, world) = run(parts);
+let view = world.view();
     for (name, expected) in expected {
         let found = metric_value(&view, name).unwrap();
         assert!((found - expected).abs() < 1e-5, "{name} is {found}, not {expected}");

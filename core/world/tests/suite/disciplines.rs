@@ -27,7 +27,7 @@ fn discipline_keys() -> impl Iterator<Item = &'static str> {
 
 /// Returns the bars of the Gantt chart as `(task, start, end)`. Adjacent bars of one task are
 /// merged.
-fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
+/*>>gantt_bars*/ fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
     let mut bars: Vec<(u32, u64, u64)> = Vec::new();
     let mut running = BTreeMap::new();
     for event in trace.iter() {
@@ -51,7 +51,7 @@ fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
 }
 
 /// Returns the YAML of `count` random tasks that need up to `processors` processors each.
-fn tasks(rng: &mut Rng, count: u64, processors: u64) -> String {
+/*>>random_tasks_yaml*/ fn tasks(rng: &mut Rng, count: u64, processors: u64) -> String {
     let mut task = |at: u64| {
         let mut up_to = |max: u64| rng.below(max) + 1;
         format!(

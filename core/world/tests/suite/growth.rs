@@ -13,10 +13,10 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
 /// Number of placements per measurement.
-const TURNS: u64 = 3;
+/*>>PLACEMENTS_PER_MEASUREMENT*/ const TURNS: u64 = 3;
 
 /// An event sink that counts placements.
-struct Placed(u64);
+/*>>PlacementCounter*/ struct Placed(u64);
 
 impl Sink for Placed {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
@@ -25,7 +25,7 @@ impl Sink for Placed {
 }
 
 /// Returns a world in which `tasks` tasks have arrived and hardly any has ended.
-fn backlog(tasks: u32) -> World {
+/*>>world_with_backlog*/ fn backlog(tasks: u32) -> World {
     let text = format!(
         "version: 1
 nodes: [{{count: 3, cpu: 2}}]

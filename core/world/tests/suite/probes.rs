@@ -27,11 +27,11 @@ fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64
         .collect()
 }
 
-fn starts(trace: &Trace) -> Vec<f64> {
+/*>>start_times*/ fn starts(trace: &Trace) -> Vec<f64> {
     event_times(trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }))
 }
 
-fn delays(trace: &Trace) -> Vec<f64> {
+/*>>backoff_delays*/ fn delays(trace: &Trace) -> Vec<f64> {
     let delay = |kind: &EventKind| match kind {
         EventKind::ContainerBackedOff { delay, .. } => Some(delay.as_secs_f64()),
         _ => None,

@@ -125,7 +125,7 @@ fn scenario(seed: u64) -> String {
 
 /// The nodes on which each container runs and its number of completions, reconstructed from events.
 #[derive(Default)]
-struct Runs {
+/*>>ContainerHistory*/ struct Runs {
     nodes: BTreeMap<ContainerId, BTreeSet<NodeId>>,
     completed: BTreeMap<ContainerId, u32>,
 }
@@ -151,7 +151,7 @@ impl Runs {
     }
 }
 
-fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
+/*>>assert_invariants*/ fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
     for (index, worker) in view.workers.iter().enumerate() {
         assert!(
             worker.used.iter().zip(&worker.capacity).all(|(used, capacity)| used <= capacity),

@@ -27,7 +27,7 @@ fn run(text: &str) -> World {
     run_into(text, &mut ())
 }
 
-fn view(text: &str) -> View {
+/*>>final_view*/ fn view(text: &str) -> View {
     run(text).view()
 }
 
@@ -42,15 +42,15 @@ fn with_protocol(protocol: &str, text: &str) -> String {
 }
 
 fn count_events(text: &str, matches: fn(&EventKind) -> bool) -> u64 {
-    struct Counter(fn(&EventKind) -> bool, u64);
+    struct Counter { matches: fn(&EventKind) -> bool, count: u64 }
     impl Sink for Counter {
         fn emit(&mut self, event: Event, _: &[Candidate]) {
-            self.1 += u64::from(self.0(&event.kind));
+            self.count += u64::from((self.matches)(&event.kind));
         }
     }
-    let mut counter = Counter(matches, 0);
+    let mut counter = Counter { matches, count: 0 };
     run_into(text, &mut counter);
-    counter.1
+    counter.count
 }
 
 #[test]

@@ -39,7 +39,7 @@ script:
 type Repeat = (TaskId, u32, u32, u64);
 
 /// Returns how often each task was recorded, and all repeated submissions.
-fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
+/*>>submissions_and_repeats*/ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
     let mut times: BTreeMap<TaskId, u32> = BTreeMap::new();
     let mut repeats = Vec::new();
     for event in trace.iter() {

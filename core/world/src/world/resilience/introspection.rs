@@ -16,7 +16,7 @@ use switchyard_policies::retry::Schedule;
 /// The current state of the clients of one task source.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
-pub struct Clients<'a> {
+/*>>ClientGroupView*/ pub struct Clients<'a> {
     world: &'a World,
     state: &'a Resilience,
     group: &'a ClientGroup,
@@ -35,7 +35,7 @@ impl<'a> Clients<'a> {
     }
 
     /// Returns the number of tiers upstream of these clients.
-    pub fn depth(self) -> usize {
+    /*>>tier_depth*/ pub fn depth(self) -> usize {
         self.group.spec.depth
     }
 
@@ -50,17 +50,17 @@ impl<'a> Clients<'a> {
     }
 
     /// Returns the retry schedule.
-    pub fn schedule(self) -> Schedule {
+    /*>>retry_schedule*/ pub fn schedule(self) -> Schedule {
         self.group.retry
     }
 
     /// Returns the number of requests that a guard is holding back.
-    pub fn held(self) -> usize {
+    /*>>held_request_count*/ pub fn held(self) -> usize {
         self.group.clients.iter().map(|caller| caller.held_requests.len()).sum()
     }
 
     /// Returns the number of requests that are between a failed attempt and the next.
-    pub fn backing_off(self) -> usize {
+    /*>>backing_off_count*/ pub fn backing_off(self) -> usize {
         let requests = self
             .state
             .requests
@@ -69,17 +69,15 @@ impl<'a> Clients<'a> {
         requests.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
-    /// Returns the circuit state and the level of the guard at `index` in the first client's stack
-    /// of guards.
-    pub fn guard(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
+    /// Returns the circuit state and the level, as `[current, maximum]`, of the guard at `index` in the first client's stack of guards.
+    /*>>guard_state*/ pub fn guard(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
         let (_, guard) = caller.guards.get(index)?;
         Some((guard.circuit(), guard.level(&Call { now: self.world.now, ..caller.load })))
     }
 
-    /// Returns the level of the admission rule at `index` in the stack of rules, as the clients'
-    /// next attempt would find it.
-    pub fn admission(self, index: usize) -> Option<[f64; 2]> {
+    /// Returns the level, as `[current, maximum]`, of the admission rule at `index` in the stack of rules, as the clients' next attempt would find it.
+    /*>>admission_level*/ pub fn admission(self, index: usize) -> Option<[f64; 2]> {
         let world = self.world;
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival = Arrival {
@@ -88,7 +86,8 @@ impl<'a> Clients<'a> {
             priority,
             draw: 1.0,
         };
-        self.state.admission_rules.get(self.depth())?.get(index)?.1.level(&arrival)
+        let (_, rule) = self.state.admission_rules.get(self.depth())?.get(index)?;
+rule.level(&arrival)
     }
 }
 
@@ -124,13 +123,14 @@ impl World {
 
     /// Returns the opinion that `observer` has of worker `subject` under a membership protocol.
     /// `None` as `observer` means the control plane.
-    pub fn opinion(&self, observer: Option<NodeId>, subject: NodeId) -> Option<Opinion> {
+    /*>>membership_opinion*/ pub fn opinion(&self, observer: Option<NodeId>, subject: NodeId) -> Option<Opinion> {
         let Method::Peers(protocol) =
             &self.resilience.as_ref()?.detection.as_ref()?.detector.method
         else {
             return None;
         };
-        Some(protocol.opinion(
+        // Member 0 is the control plane, so worker `i` is member `i + 1`.
+Some(protocol.opinion(
             observer.map_or(OBSERVER, |node| node.index() + 1),
             subject.index() + 1,
             self.now,
@@ -140,7 +140,7 @@ impl World {
     /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to
     /// 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first
     /// workers.
-    pub fn silences(&self, node: NodeId) -> Vec<Silence> {
+    /*>>heartbeat_gaps*/ pub fn silences(&self, node: NodeId) -> Vec<Silence> {
         let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
         let past = detection
             .and_then(|detection| detection.silences.get(node.index()))

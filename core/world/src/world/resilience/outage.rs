@@ -26,7 +26,9 @@ pub(super) struct Outages {
     /// The request ID below which every open request is either marked as stalled or a downstream
     /// call.
     first_unmarked: u32,
+    /// Total number of outage seconds since the end of the warm-up.
     pub seconds: u64,
+    /// The end of the last outage second.
     pub healthy_since: Time,
 }
 
@@ -43,7 +45,8 @@ impl Outages {
         let outage_continues = was_down && self.stalled > 0 && self.answered == 0;
         let first_counted = self.current_second.max(warm_up_end.0.div_ceil(SECOND));
         self.current_second += seconds;
-        if outage_continues || self.failed * 10 > self.answered + self.failed {
+        // A second is an outage if more than 10 % of its requests failed.
+if outage_continues || self.failed * 10 > self.answered + self.failed {
             self.seconds += self.current_second.saturating_sub(first_counted);
             self.healthy_since = Time(self.current_second * SECOND);
         }
@@ -53,10 +56,9 @@ impl Outages {
 }
 
 impl World {
-    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`.
-    /// Returns the end of the next second.
+    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`. Returns the end of the second that contains `now`, or [`Time::NEVER`] in a run without clients.
     #[inline(never)]
-    pub(in crate::world) fn close_seconds(&mut self, now: Time) -> Time {
+    /*>>update_outages*/ pub(in crate::world) fn close_seconds(&mut self, now: Time) -> Time {
         let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else {
             return Time::NEVER;
         };
@@ -79,11 +81,11 @@ impl World {
         if now < outages.end_of_current() {
             return (outages, newly_stalled);
         }
-        let survey = StallSurvey::new(self, state);
+        let analysis = StallSurvey::new(self, state);
         let requests =
-            survey.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
+            analysis.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
         let mut stuck =
-            requests.filter(|(_, request)| survey.is_stuck(request, Retries::Stuck)).peekable();
+            requests.filter(|(_, request)| analysis.is_stuck(request, Retries::Stuck)).peekable();
         // After 2 seconds every request is old enough to stall, so all remaining seconds have the
         // same outcome.
         for _ in 0..(now.0 / SECOND - outages.current_second).min(2) {
@@ -93,7 +95,7 @@ impl World {
                 newly_stalled.push(id);
                 outages.stalled += 1;
                 outages.failed +=
-                    u64::from(outages.answered == 0 || survey.is_stuck(request, Retries::Excused));
+                    u64::from(outages.answered == 0 || analysis.is_stuck(request, Retries::Excused));
             }
             outages.close(1, self.setup.warm_up_end);
         }

@@ -27,7 +27,7 @@ const NEGLIGIBLE_SUSPICION: f64 = 0.1;
 #[derive(Clone)]
 pub(super) struct Datagrams {
     in_flight: BTreeMap<u32, Datagram>,
-    next: u32,
+    /*>>next_number*/ next: u32,
     rng: Rng,
 }
 
@@ -48,7 +48,7 @@ impl Datagrams {
 
     /// Marks all datagrams in flight as lost, because a newly installed protocol could not read
     /// them.
-    pub fn clear(&mut self) {
+    /*>>mark_all_lost*/ pub fn clear(&mut self) {
         self.in_flight.values_mut().for_each(|datagram| datagram.lost = true);
     }
 }
@@ -63,6 +63,7 @@ fn kind(message: &Message) -> MessageKind {
 }
 
 impl World {
+    /// Returns the number of members: the observer and the first [`PEERS_MAX`] workers.
     fn peer_count(&self) -> usize {
         1 + self.workers.len().min(PEERS_MAX)
     }
@@ -221,9 +222,8 @@ impl World {
         );
     }
 
-    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the ledger
-    /// disagree.
-    fn follow_observer(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher disagree. `NodeUp` is proposed only for a worker that is really healthy.
+    /*>>propose_observer_verdicts*/ fn follow_observer(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         for node in (0..self.peer_count() as u16 - 1).map(NodeId) {
             let Some(detection) = &mut state!(self).detection else { return };
             let Method::Peers(protocol) = &detection.detector.method else { return };

@@ -47,7 +47,7 @@ pub(super) struct RedundantUnits {
     pub spare: Spare,
     pub all: Vec<Unit>,
     pub domains: Vec<Domain>,
-    /// Broken units that wait for a crew.
+    /// Failed units that wait for a repair crew.
     unrepaired: VecDeque<NodeId>,
     busy_crews: u32,
     last_failure: Time,
@@ -76,7 +76,7 @@ enum Role {
 
 /// Units that fail together.
 #[derive(Clone)]
-pub(super) struct Domain {
+/*>>FailureDomain*/ pub(super) struct Domain {
     pub units: Vec<NodeId>,
     /// Mean time to failure, in microseconds.
     pub mttf: f64,
@@ -86,7 +86,7 @@ pub(super) struct Domain {
 
 impl RedundantUnits {
     /// Returns the units that are not serving.
-    pub fn idle(&self) -> impl Iterator<Item = NodeId> {
+    /*>>non_serving_nodes*/ pub fn idle(&self) -> impl Iterator<Item = NodeId> {
         (0..)
             .zip(&self.all)
             .filter(|(_, unit)| unit.role != Role::Serving)
@@ -101,7 +101,7 @@ fn exponential(rng: &mut Rng, mean: f64) -> Duration {
 impl World {
     /// Returns the state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
-    pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
+    /*>>redundant_unit_state*/ pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
         let units = self.resilience.as_ref()?.units.as_ref()?;
         let unit = units.all.get(node.index())?;
         let worker = self.workers.get(node.index())?;
@@ -203,14 +203,14 @@ impl World {
 
     pub(super) fn on_failure_timer(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let RedundantUnits { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
-        let is_quiescent = !spec.fails_while_down
+        let are_failures_suspended = !spec.fails_while_down
             && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
         let unit = &mut all[node.index()];
         let [next_delay, repair] =
             [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
         let failure_probability =
             (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
-        if unit.rng.unit() < failure_probability && unit.repair_time.is_none() && !is_quiescent {
+        if unit.rng.unit() < failure_probability && unit.repair_time.is_none() && !are_failures_suspended {
             unit.repair_time = Some(repair);
             unrepaired.push_back(node);
             self.send_crew();
@@ -219,7 +219,7 @@ impl World {
         self.set_timer_at(self.now + next_delay, Timer::UnitFailure(node));
     }
 
-    fn send_crew(&mut self) {
+    /*>>start_next_repair*/ fn send_crew(&mut self) {
         let units = self.units();
         if units.busy_crews < units.spec.crews
             && let Some(node) = units.unrepaired.pop_front()
@@ -238,7 +238,7 @@ impl World {
         self.crash_or_restart_unit(node, None, sink);
     }
 
-    pub(super) fn on_domain(&mut self, index: u16, sink: &mut AnySink<'_>) {
+    /*>>on_failure_domain_timer*/ pub(super) fn on_domain(&mut self, index: u16, sink: &mut AnySink<'_>) {
         let units = self.units();
         let domain = &mut units.domains[usize::from(index)];
         domain.down = !domain.down;
@@ -270,7 +270,7 @@ impl World {
 
     /// Takes failed units out of service and lets spares take over. Then notes whether the service
     /// is up.
-    pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /*>>assign_unit_roles*/ pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
         let spare = units.spare;
         let mut units_needed =
@@ -329,7 +329,7 @@ impl World {
         self.emit_incident(sink, Site::Worker(node), cause, Incident::TookOver { node, lost })
     }
 
-    fn note_outage(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    /*>>record_outage_change*/ fn note_outage(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let now = self.now;
         let units = self.units();
         let serving = (units.all.len() - units.idle().count()) as u32;

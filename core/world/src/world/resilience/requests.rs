@@ -1,5 +1,4 @@
-//! The life of a request at its client: attempts, timeouts, retries, and the answer or the reason
-//! why there is none.
+//! The lifecycle of a request at its client: attempts, timeouts, retries, and the answer or the reason why there is none.
 //!
 //! Each attempt is a task of its own, and the ledger completes each task once. So a request that is
 //! retried after a timeout may be worked on twice, as it is by a server that does not remember the
@@ -31,6 +30,7 @@ pub(super) struct RequestSpec {
     /// service-time distribution.
     pub work: Duration,
     pub attributes: TaskAttributes,
+    /// The source index and the index in its `listed_tasks`, if the scenario lists the task explicitly.
     pub listed_position: Option<(u16, u32)>,
     /// The upstream attempt that waits for this request, if the request is a call.
     pub parent: Option<TaskId>,
@@ -66,9 +66,10 @@ pub(super) struct Attempt {
     sent: Time,
     /// The deadline that the server knows of.
     pub deadline: Time,
-    timeout: TimerId,
-    patience: TimerId,
+    /*>>timeout_timer*/ timeout: TimerId,
+    /*>>reneging_timer*/ patience: TimerId,
     pub expiry_timer: TimerId,
+    /// Whether the client still waits for this attempt.
     pub awaited: bool,
     pub stage: AttemptStage,
     /// The failure that the reply reports, if any.
@@ -204,7 +205,7 @@ impl World {
         let site = Site::Client(spec.class);
         let hedged = !request.live_attempts.is_empty();
         state.count_attempt(&spec, now);
-        state.caller(spec.client).guards.iter_mut().for_each(|guard| guard.1.on_sent(call));
+        state.caller(spec.client).guards.iter_mut().for_each(|(_, guard)| guard.on_sent(call));
         let retry = state.group(spec.client).retry;
         if call.retry {
             state.count_retry(id);
@@ -221,7 +222,7 @@ impl World {
                 .caller(spec.client)
                 .guards
                 .iter_mut()
-                .for_each(|guard| guard.1.on_ended(&ended));
+                .for_each(|(_, guard)| guard.on_ended(&ended));
             return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
         }
         let hedge_delay = retry.hedge.filter(|_| number < retry.attempts);
@@ -262,8 +263,8 @@ impl World {
             .timeout
             .or(client.timeout)
             .map_or(Time::NEVER, |timeout| self.now + timeout);
-        let patience = state.group(client_id).spec.patience.as_ref();
-        let patience = patience.map_or(Time::NEVER, |sampler| {
+        let max_queue_wait = state.group(client_id).spec.patience.as_ref();
+        let reneges_at = max_queue_wait.map_or(Time::NEVER, |sampler| {
             self.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number))
         });
         let attempt = Attempt {
@@ -275,7 +276,7 @@ impl World {
             sent: self.now,
             deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
             timeout: self.set_timer_at(timeout, Timer::Timeout(task)),
-            patience: self.set_timer_at(patience, Timer::Patience(task)),
+            patience: self.set_timer_at(reneges_at, Timer::Patience(task)),
             expiry_timer: TimerId::NONE,
             awaited: true,
             stage: AttemptStage::Open,
@@ -339,7 +340,8 @@ impl World {
         self.time_out(task, true, sink);
     }
 
-    pub(super) fn on_patience_end(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+    /// Withdraws an attempt that has not started within the client's maximum waiting time.
+    /*>>on_renege*/ pub(super) fn on_patience_end(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         if self
             .tasks
             .get(task)
@@ -437,7 +439,7 @@ impl World {
         }
     }
 
-    pub(super) fn give_up(&mut self, id: RequestId, reason: Failure, sink: &mut AnySink<'_>) {
+    /*>>give_up_request*/ pub(super) fn give_up(&mut self, id: RequestId, reason: Failure, sink: &mut AnySink<'_>) {
         let Some(&Request { spec, cause, .. }) = state!(self).requests.get(id) else { return };
         self.end_request(id, Err((reason, None)), cause, sink);
         self.wake_held_requests(spec.client, sink);
@@ -465,7 +467,7 @@ impl World {
             }
         };
         let cause = self.emit_incident(sink, Site::Client(spec.class), cause, incident);
-        let outcome = outcome.map(|answer| answer.1).map_err(|refusal| refusal.0);
+        let outcome = outcome.map(|(_, work)| work).map_err(|(reason, _)| reason);
         for task in request.live_attempts {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);
         }

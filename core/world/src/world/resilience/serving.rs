@@ -34,9 +34,9 @@ pub(super) struct TaskFlags {
     /// The reason why the task was dropped, and the event that reported it.
     pub dropped: Option<(Failure, Option<Seq>)>,
     /// The worker that the task is migrating from.
-    pub avoids: Option<NodeId>,
+    /*>>migration_source*/ pub avoids: Option<NodeId>,
     /// Number of times that the task lost its worker after it had started.
-    pub losses: u32,
+    /*>>worker_losses*/ pub losses: u32,
     /// Whether the canary balancer placed the task.
     pub canary: bool,
 }
@@ -77,7 +77,7 @@ impl World {
         (!source_workers.is_empty() && !source_workers.contains(&node)) || self.is_barred(node)
     }
 
-    pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
+    /*>>is_ejected_or_spare*/ pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
         self.resilience
             .as_ref()
             .is_some_and(|state| state.barred_workers().any(|barred| barred == node))
@@ -198,9 +198,8 @@ impl World {
         }
     }
 
-    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays
-    /// `task`, or the reason for refusing it.
-    fn admission(
+    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays `task`, or the reason for refusing it and the index of the rule that refused, if any.
+    /*>>apply_admission_rules*/ fn admission(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,
@@ -280,7 +279,7 @@ impl World {
     /// Excludes the candidates that have a copy of `task` or that it is migrating from, as long as
     /// one eligible candidate remains.
     #[inline(never)]
-    pub(in crate::world) fn avoid_copies(
+    /*>>exclude_hosts_of_copies*/ pub(in crate::world) fn avoid_copies(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -305,8 +304,8 @@ impl World {
                 None => (&mut *control.dispatcher.nodes, &[]),
             };
             let is_other = |id: NodeId| {
-                let host = hosts.get(id.index()).copied().unwrap_or((id, None));
-                host.0 != node || container.is_some() && host.1 != container
+                let (host_node, host_container) = hosts.get(id.index()).copied().unwrap_or((id, None));
+host_node != node || container.is_some() && host_container != container
             };
             if candidates.iter().any(|candidate| candidate.eligible && is_other(candidate.id)) {
                 candidates
@@ -319,7 +318,7 @@ impl World {
     /// Checks a task that a server is about to run. Returns `true` if the server sends it back
     /// instead.
     #[inline(never)]
-    pub(in crate::world) fn try_decline(
+    /*>>try_decline_task*/ pub(in crate::world) fn try_decline(
         &mut self,
         id: ServerId,
         item: &Item,
@@ -375,16 +374,16 @@ impl World {
         let node = id.node;
         // Workers and containers are both numbered from 0, so workers' queues get even numbers and
         // containers' queues odd ones.
-        let number = self
+        let queue_number = self
             .replica_at(id)
             .map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
-        let (queue, behind, since) = if self.active_policies.is_late_binding() {
+        let (queue, queue_length, since) = if self.active_policies.is_late_binding() {
             (0, self.dispatcher().central_queue.len(), item.arrival)
         } else {
-            (number, self.workers[id].queue.len(), item.queued)
+            (queue_number, self.workers[id].queue.len(), item.queued)
         };
         let state = state!(self);
-        let head = Head { now: self.now, queue, sojourn: self.now.since(since), behind };
+        let head = Head { now: self.now, queue, sojourn: self.now.since(since), behind: queue_length };
         let spec = Arc::clone(&state.group(attempt.client).spec);
         let Attempt { mut failure, mut calls, .. } = *attempt;
         // A resumed task has already passed these checks.
@@ -403,7 +402,7 @@ impl World {
                 .copied()
                 .unwrap_or(default_rate);
             let fails = attempt.rng_for(DrawPurpose::Error).unit() < rate
-                || errors.overload.is_some_and(|queue_limit| behind >= queue_limit as usize);
+                || errors.overload.is_some_and(|queue_limit| queue_length >= queue_limit as usize);
             if fails && errors.fast {
                 return Err((Failure::Error, None));
             }
@@ -454,7 +453,7 @@ impl World {
             .map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
         let refusal = worker
             .is_none()
-            .then(|| self.drop_reason(task).map_or(Failure::Shed, |dropped| dropped.0));
+            .then(|| self.drop_reason(task).map_or(Failure::Shed, |(reason, _)| reason));
         let state = state!(self);
         let mut failure = refusal;
         let mut awaited = true;
@@ -479,7 +478,7 @@ impl World {
         state!(self).task_flags.remove(&task);
     }
 
-    /// Sends the reply for a task that the leader has rejected, if a client waits for it.
+    /// Sends the reply for a task that the leader has rejected, if the run has clients that wait for replies.
     #[inline(never)]
     pub(in crate::world) fn reply_rejected(
         &mut self,
@@ -503,7 +502,7 @@ impl World {
     /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of
     /// a request.
     #[inline(never)]
-    pub(in crate::world) fn pass_reply(
+    /*>>forward_reply*/ pub(in crate::world) fn pass_reply(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,
@@ -522,7 +521,7 @@ impl World {
     /// Passes on the replies that were lost with the previous leader. It is called when a new
     /// leader announces itself.
     #[inline(never)]
-    pub(in crate::world) fn pass_lost_replies(
+    /*>>forward_lost_replies*/ pub(in crate::world) fn pass_lost_replies(
         &mut self,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,

@@ -3,7 +3,7 @@
 //!
 //! A server is *blocked* when each of its running tasks holds its processors for a call that is
 //! stuck. The two definitions refer to each other, and a deadlock is a cycle through them. The
-//! survey therefore reduces the wait-for graph, as deadlock detection does: it assumes that every
+//! analysis therefore reduces the wait-for graph, as deadlock detection does: it assumes that every
 //! server which only waits for calls is blocked, and then releases each server that has a call
 //! which can still end, until nothing changes.
 
@@ -19,13 +19,13 @@ use switchyard_trace::trace::Site;
 
 /// Chooses whether a request that backs off, or is queued after a failed attempt, counts as stuck.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Retries {
+/*>>RetryTreatment*/ pub(super) enum Retries {
     Stuck,
-    Excused,
+    /*>>NotStuck*/ Excused,
 }
 
 /// Decides which requests are stuck at one instant.
-pub(super) struct StallSurvey<'a> {
+/*>>StallAnalysis*/ pub(super) struct StallSurvey<'a> {
     world: &'a World,
     state: &'a Resilience,
     /// The blocked servers. Invariant: sorted in ascending order.
@@ -36,7 +36,7 @@ pub(super) struct StallSurvey<'a> {
 
 impl<'a> StallSurvey<'a> {
     pub fn new(world: &'a World, state: &'a Resilience) -> Self {
-        let mut survey =
+        let mut analysis =
             Self { world, state, blocked_servers: Vec::new(), has_working_node: false };
         if state.client_groups.iter().any(|group| group.spec.holds_worker) {
             let servers =
@@ -44,21 +44,21 @@ impl<'a> StallSurvey<'a> {
             let only_waits = |id: &ServerId| {
                 world.workers[*id].awaits_calls() && !world.workers[*id].has_pending_stop()
             };
-            survey.blocked_servers = servers.filter(only_waits).collect();
+            analysis.blocked_servers = servers.filter(only_waits).collect();
         }
         // Each round but the last releases at least one server.
         loop {
-            survey.has_working_node = world
+            analysis.has_working_node = world
                 .dispatcher()
                 .nodes
                 .iter()
-                .any(|node| node.up && survey.is_working(ServerId::of_worker(node.id)));
-            let mut still_blocked = survey.blocked_servers.clone();
-            still_blocked.retain(|id| survey.holds_only_stuck_tasks(*id));
-            if still_blocked.len() == survey.blocked_servers.len() {
-                return survey;
+                .any(|node| node.up && analysis.is_working(ServerId::of_worker(node.id)));
+            let mut still_blocked = analysis.blocked_servers.clone();
+            still_blocked.retain(|id| analysis.holds_only_stuck_tasks(*id));
+            if still_blocked.len() == analysis.blocked_servers.len() {
+                return analysis;
             }
-            survey.blocked_servers = still_blocked;
+            analysis.blocked_servers = still_blocked;
         }
     }
 

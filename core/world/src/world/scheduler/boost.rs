@@ -24,7 +24,7 @@ impl World {
 
     /// Cancels a server's boost timer if its last task has left.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn cancel_boost(&mut self, id: ServerId) {
+    /*>>cancel_boost_if_idle*/ pub(in crate::world) fn cancel_boost(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
         if server.boost_timer != TimerId::NONE && !server.has_tasks() {
             self.event_queue.cancel(std::mem::replace(&mut server.boost_timer, TimerId::NONE));
@@ -33,7 +33,7 @@ impl World {
 
     /// Cancels the central queue's boost timer if the last task has ended.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
+    /*>>cancel_central_boost_if_idle*/ pub(in crate::world) fn cancel_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.control_nodes[control.index()];
         if node.dispatcher.boost_timer != TimerId::NONE && node.ledger.open().next().is_none() {
             self.event_queue

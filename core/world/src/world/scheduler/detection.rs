@@ -34,7 +34,8 @@ impl Dispatcher {
             active: 0,
             backlog: Duration::ZERO,
             speed: worker.nominal_speed.0,
-            price: (worker.price * 1_000.0 + 0.5) as u64,
+            // Thousandths, rounded to the nearest.
+price: (worker.price * 1_000.0 + 0.5) as u64,
             region: worker.region,
             capacity: worker.host_server.capacity,
             free: worker.host_server.capacity,
@@ -96,8 +97,8 @@ impl World {
         }
     }
 
-    /// Follows a committed `NodeUp`: the node gets work again, and its stale attempts are recalled.
-    pub(in crate::world) fn follow_node_up(
+    /// Reacts to a committed `NodeUp`: the node gets work again unless it is cordoned or removed, and its stale attempts are recalled.
+    /*>>on_node_up_committed*/ pub(in crate::world) fn follow_node_up(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -118,7 +119,7 @@ impl World {
 
     /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats
     /// are not monitored.
-    fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
+    /*>>liveness_deadline*/ fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
         if self.active_policies.policies.detector.is_some() {
             return self.monitor_deadline(control, node);
         }
@@ -128,8 +129,8 @@ impl World {
         )
     }
 
-    /// Sets a timer to check `node` at its heartbeat deadline.
-    pub(in crate::world) fn watch_node(&mut self, control: ReplicaId, node: NodeId) {
+    /// Sets a timer to check `node` at its heartbeat deadline, unless it is already suspected or removed.
+    /*>>arm_liveness_timer*/ pub(in crate::world) fn watch_node(&mut self, control: ReplicaId, node: NodeId) {
         if let Some(deadline) = self.deadline(control, node) {
             let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
             if member.suspected || member.removed {
@@ -142,7 +143,7 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn on_suspect(
+    /*>>on_liveness_timer*/ pub(in crate::world) fn on_suspect(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -182,8 +183,8 @@ impl World {
         );
     }
 
-    /// Follows a committed `NodeDown`: the node's tasks and containers go elsewhere.
-    pub(in crate::world) fn follow_node_down(
+    /// Reacts to a committed `NodeDown`: the node's tasks and containers go elsewhere.
+    /*>>on_node_down_committed*/ pub(in crate::world) fn follow_node_down(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -197,8 +198,8 @@ impl World {
         self.displace_all(control, node, Displaced::NodeLost, cause, sink);
     }
 
-    /// Cancels the timeouts of all nodes.
-    pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
+    /// Cancels the heartbeat timeouts of all nodes.
+    /*>>cancel_liveness_timers*/ pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
         for member in &mut self.control_nodes[control.index()].dispatcher.liveness {
             self.periodic_timers -= usize::from(
                 self.event_queue.cancel(std::mem::replace(&mut member.watch_timer, TimerId::NONE)),
@@ -206,7 +207,7 @@ impl World {
         }
     }
 
-    /// Follows a committed `RemoveNode`: takes the node out of the dispatcher's table.
+    /// Reacts to a committed `RemoveNode`: marks the node as removed in the dispatcher's table, and reschedules its tasks and containers.
     pub(in crate::world) fn remove_node(
         &mut self,
         control: ReplicaId,
@@ -225,20 +226,19 @@ impl World {
         self.displace_all(control, node, Displaced::NodeRemoved, cause, sink);
     }
 
-    /// Follows a committed `Join`: a new node starts to get work, and the tasks and containers of a
-    /// restarted one are rescheduled.
-    pub(in crate::world) fn follow_join(
+    /// Reacts to a committed `Join`: a new node starts to get work, and the tasks and containers of a restarted one are rescheduled.
+    /*>>on_join_committed*/ pub(in crate::world) fn follow_join(
         &mut self,
         control: ReplicaId,
         node: NodeId,
-        boot: u32,
+        boot_count: u32,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let members = &self.control_nodes[control.index()].dispatcher.liveness;
         // A worker that has never joined may have a placeholder in the table, which is marked as
         // removed.
-        if boot > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
+        if boot_count > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
             self.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
             self.displace_all(control, node, Displaced::NodeRestarted, cause, sink);

@@ -56,11 +56,10 @@ pub(in crate::world) struct Dispatcher {
     pub dispatched: Vec<Held>,
     /// The tasks in `dispatched` that are being recalled.
     pub recalled: Vec<TaskId>,
-    /// Whether tasks were recalled for the head of the central queue and no task has been
-    /// dispatched since.
+    /// Whether tasks were recalled for the head of the central queue and the placement policy has placed no task since.
     pub has_preempted: bool,
     /// Whether a recall is waiting for its task's assignment to be recorded.
-    pub awaits_record: bool,
+    /*>>recall_awaits_assignment*/ pub awaits_record: bool,
     /// Whether there may be a scheduling decision to make.
     pub needs_decision: bool,
     /// Tasks that are blocked on I/O and will return to the central queue, each with the end time
@@ -81,8 +80,8 @@ pub(in crate::world) struct NodeLiveness {
     pub removed: bool,
     pub last_heard: Time,
     /// Timer for the next check of the node's heartbeat deadline.
-    pub watch_timer: TimerId,
-    /// The containers that the node had when it was declared dead.
+    /*>>liveness_timer*/ pub watch_timer: TimerId,
+    /// The containers that the node had when it was declared dead, each with its attempt number.
     pub lost_containers: Vec<(ContainerId, u32)>,
     /// The state that the failure detector policy has built from the node's heartbeats.
     pub monitor: Option<Box<dyn Monitor>>,
@@ -205,7 +204,7 @@ impl Dispatcher {
 
     /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
     #[inline]
-    pub fn show_nodes(&mut self, now: Time) {
+    /*>>pass_cluster_to_queue*/ pub fn show_nodes(&mut self, now: Time) {
         if !self.central_queue.watches() {
             return;
         }
@@ -408,7 +407,7 @@ impl World {
     }
 
     /// Early binding: chooses a node for a task now.
-    fn bind(
+    /*>>bind_early*/ fn bind(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -460,14 +459,14 @@ impl World {
         if self.resilience.is_some() {
             self.avoid_copies(control, item.task, route.as_deref_mut());
         }
-        let set = route.as_ref().map_or(0, |route| route.candidate_set);
+        let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
         let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
         let setup = &self.setup;
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let Dispatcher { balancer, rng, nodes, .. } = dispatcher;
         let mut cx = Context {
             now: self.now,
-            rng: rng.get_mut(set, item.left.class()),
+            rng: rng.get_mut(candidate_set, item.left.class()),
             distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.on { Some(&mut self.candidates) } else { None },
@@ -478,7 +477,7 @@ impl World {
         let is_canary = canary.is_some();
         let (balancer, policy_index) =
             canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
-        let balancer = balancer.for_set(set);
+        let balancer = balancer.for_set(candidate_set);
         if policy_index == switchyard_policies::script::INDEX {
             balancer.show(item);
         }
@@ -534,9 +533,9 @@ impl World {
         self.send_order(control, Item { attempt, ..*item }, node, cause, sink);
     }
 
-    /// Follows a committed `Assign`: sends the order to the worker.
+    /// Reacts to a committed `Assign`: sends the order to the worker.
     #[inline]
-    pub(in crate::world) fn follow_assignment(
+    /*>>on_assignment_committed*/ pub(in crate::world) fn follow_assignment(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -651,13 +650,13 @@ impl World {
         if dispatcher.is_late_binding {
             state.free.give(&reserved);
         }
-        let mut set = 0;
+        let mut candidate_set = 0;
         let mut candidate = node;
         if !dispatcher.routed.is_empty() {
-            (set, candidate) = dispatcher.routed.choice(task, node);
+            (candidate_set, candidate) = dispatcher.routed.choice(task, node);
             dispatcher.routed.release(task);
         }
-        dispatcher.balancer.for_set(set).finished(self.now, candidate, task, response);
+        dispatcher.balancer.for_set(candidate_set).finished(self.now, candidate, task, response);
         while let Some(index) =
             dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task)
         {
@@ -670,8 +669,7 @@ impl World {
         }
     }
 
-    /// Dispatches as many tasks as possible under late binding, or retries the parked tasks under
-    /// early binding.
+    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible under late binding, or retries the parked tasks under early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let control_index = control.index();
         if self.resilience.is_some() {
@@ -801,7 +799,7 @@ fn new_placer(policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) -> Box<dy
 }
 
 /// Returns a node's resources in thousandths, the simulation's units.
-pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
+/*>>node_capacity*/ pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
     Resources { cpu: milli(spec.cpu), memory: milli(spec.memory), disk: milli(spec.disk) }
 }
 

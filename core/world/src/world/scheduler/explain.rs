@@ -67,7 +67,8 @@ impl RecentDecisions {
 
     fn get(&self, seq: Seq) -> Option<&PlacementDecision> {
         let index = self.decisions.binary_search_by_key(&seq, |(seq, _)| *seq).ok()?;
-        Some(&self.decisions[index].1)
+        let (_, decision) = &self.decisions[index];
+Some(decision)
     }
 }
 
@@ -84,7 +85,7 @@ impl World {
     /// Returns the filter and score results behind the placement, or failed placement, of a
     /// container or task in event `seq`. Returns `None` for other events, for future ones, and for
     /// all but the last 1,000 decisions (fewer in clusters of more than 200 nodes).
-    pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
+    /*>>placement_explanation*/ pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         match self.recent_decisions.get(seq)? {
             PlacementDecision::Container { round, attempt } => {
                 Some(view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
@@ -113,17 +114,17 @@ impl World {
     }
 
     /// Returns whether [`World::funnel`] can explain event `seq`.
-    pub fn has_funnel(&self, seq: Seq) -> bool {
+    /*>>has_placement_explanation*/ pub fn has_funnel(&self, seq: Seq) -> bool {
         self.recent_decisions.get(seq).is_some()
     }
 
     /// Returns the sequence numbers of the events that [`World::funnel`] can explain, oldest first.
-    pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
+    /*>>explainable_placements*/ pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
         self.recent_decisions.decisions.iter().map(|(seq, _)| *seq)
     }
 
     /// Repeats the decision about a task with the full kube-scheduler, to obtain its explanation.
-    fn replay(&self, snapshot: &PlacementSnapshot) -> Option<Funnel> {
+    /*>>replay_placement*/ fn replay(&self, snapshot: &PlacementSnapshot) -> Option<Funnel> {
         use crate::world::containers::orchestrate::pod;
         let mut scheduler = Scheduler::new(snapshot.profile.clone()).ok()?;
         for node_snapshot in &snapshot.nodes {
@@ -146,7 +147,7 @@ impl World {
     }
 }
 
-fn view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> FunnelView {
+/*>>funnel_view*/ fn view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> FunnelView {
     let to_world_id = |node: kube::NodeId| nodes[node.0 as usize];
     let first_failed_filter = |outcome: &Outcome| match outcome {
         Outcome::Rejected(reasons) => reasons.first().map(|first| first.filter),

@@ -15,12 +15,12 @@ const NODES_PER_LISTED_CHANGE: usize = 16;
 /// that ends make 2.
 const LISTED_CHANGES_MIN: usize = 4;
 
-pub(in crate::world) const UNLIMITED: Resources =
+/*>>UNLIMITED_RESOURCES*/ pub(in crate::world) const UNLIMITED: Resources =
     Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
 
 /// Combines two amounts, resource by resource.
 #[inline]
-pub(in crate::world) fn combine(
+/*>>combine_resources*/ pub(in crate::world) fn combine(
     a: &Resources,
     b: &Resources,
     operation: impl Fn(u32, u32) -> u32,
@@ -35,9 +35,9 @@ pub(in crate::world) fn combine(
 /// The conditions that a node must meet to take a task.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::world) struct Eligibility {
-    pub need: Resources,
+    /*>>required*/ pub need: Resources,
     /// Maximum number of tasks that wait in a node's local queue.
-    pub limit: Option<u32>,
+    /*>>queue_limit*/ pub limit: Option<u32>,
     /// Whether tasks share the CPU that containers leave free, in which case some CPU must be free.
     pub shares_cpu: bool,
 }
@@ -45,7 +45,7 @@ pub(in crate::world) struct Eligibility {
 impl Eligibility {
     #[inline]
     pub fn admits(&self, node: &NodeState) -> bool {
-        // A node takes `limit` waiting tasks plus one task for each processor.
+        // A node takes `limit` waiting tasks plus one task for each processor (1,000 CPU units).
         let max_tasks = |limit: u32| limit.saturating_add((node.capacity.cpu / 1_000).max(1));
         node.up
             && node.free.fits(&self.need)
@@ -61,9 +61,9 @@ struct EligibilityCache {
     rule: Eligibility,
     /// A lower bound on the free resources of every eligible node.
     min_free: Resources,
-    eligible: usize,
+    /*>>eligible_count*/ eligible: usize,
     /// Number of nodes that are not removed.
-    present: usize,
+    /*>>present_count*/ present: usize,
 }
 
 impl EligibilityCache {
@@ -134,7 +134,7 @@ impl NodeTable {
 
     /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.
     #[inline]
-    pub fn mark(&mut self, rule: Eligibility) -> bool {
+    /*>>mark_eligible*/ pub fn mark(&mut self, rule: Eligibility) -> bool {
         if self.states.len() >= NODES_PER_LISTED_CHANGE {
             return self.mark_many(rule);
         }
@@ -145,7 +145,7 @@ impl NodeTable {
     }
 
     #[inline(never)]
-    fn mark_many(&mut self, rule: Eligibility) -> bool {
+    /*>>mark_eligible_cached*/ fn mark_many(&mut self, rule: Eligibility) -> bool {
         if let Some(cache) = &mut self.cache {
             for node in &self.changed {
                 let node = &mut self.states[node.index()];
@@ -173,7 +173,7 @@ impl NodeTable {
     /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its
     /// last call.
     #[inline]
-    pub fn show_to_balancer<T>(
+    /*>>pick_with_changes*/ pub fn show_to_balancer<T>(
         &mut self,
         pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T,
     ) -> T {

@@ -25,9 +25,9 @@ pub(in crate::world) struct ActivePolicies {
     /// An instance of the active queue discipline. Invariant: it is empty.
     pub discipline: Box<dyn QueueDiscipline>,
     /// Whether the discipline schedules by CPU bursts. It is cached because every enqueue needs it.
-    pub notes_bursts: bool,
+    /*>>uses_cpu_bursts*/ pub notes_bursts: bool,
     /// The scenario's cost of a context switch.
-    default_switch: Duration,
+    /*>>default_switch_cost*/ default_switch: Duration,
 }
 
 impl Clone for ActivePolicies {
@@ -56,7 +56,7 @@ impl ActivePolicies {
 
     /// Returns the cost of a context switch: the discipline's own, or else the scenario's.
     #[inline]
-    pub fn context_switch(&self) -> Duration {
+    /*>>context_switch_cost*/ pub fn context_switch(&self) -> Duration {
         Some(self.discipline.context_switch())
             .filter(|cost| !cost.is_zero())
             .unwrap_or(self.default_switch)
@@ -104,10 +104,10 @@ impl PolicyChoice {
 impl World {
     /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait
     /// at the control plane.
-    pub(in crate::world) fn local_queue(
+    /*>>build_local_queue*/ pub(in crate::world) fn local_queue(
         &self,
         ServerId { node, slot }: ServerId,
-        boot: u32,
+        boot_count: u32,
         stream: usize,
     ) -> Box<dyn QueueDiscipline> {
         if self.active_policies.is_late_binding() {
@@ -115,7 +115,7 @@ impl World {
         }
         // The first replica on a node uses the same random stream as the node itself.
         let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
-        let name = format!("queue/{node}/{boot}/{stream}{replica}");
+        let name = format!("queue/{node}/{boot_count}/{stream}{replica}");
         let mut queue =
             build_queue(&self.active_policies.policies.queue, Rng::stream(self.setup.seed, &name));
         queue.set_local();
@@ -137,7 +137,7 @@ impl World {
 
     /// Applies a recorded policy change to the active policies and the workers. Returns the emitted
     /// event.
-    pub(in crate::world) fn note_policy(
+    /*>>apply_policy_change*/ pub(in crate::world) fn note_policy(
         &mut self,
         control: ReplicaId,
         family: PolicyFamily,
@@ -169,7 +169,7 @@ impl World {
 
     /// Switches all servers to a new queue discipline. A switch to or from processor sharing
     /// preempts all running tasks.
-    fn note_queue(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
+    /*>>switch_queue_discipline*/ fn note_queue(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
         let was_sharing = self.active_policies.discipline.shares();
         let rule = Rule::Queue(policy.index() as u8);
         self.active_policies.set_queue(policy);
@@ -198,7 +198,7 @@ impl World {
     }
 
     /// Applies a recorded policy change to the dispatcher of `control`.
-    pub(in crate::world) fn follow_policy(
+    /*>>apply_policy_to_dispatcher*/ pub(in crate::world) fn follow_policy(
         &mut self,
         control: ReplicaId,
         family: PolicyFamily,

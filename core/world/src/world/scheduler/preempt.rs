@@ -36,7 +36,7 @@ impl World {
 
     /// Recalls the running tasks whose capacity the central queue reclaims for a tenant, each once.
     #[inline]
-    pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    /*>>reclaim_for_tenants*/ pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         if !self.control_nodes[control.index()].dispatcher.dispatched.is_empty() {
             self.recall_reclaimed(control, sink);
         }
@@ -78,7 +78,7 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn recall(
+    /*>>send_recall*/ pub(in crate::world) fn recall(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -96,7 +96,7 @@ impl ControlNode {
     /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None`
     /// until its assignment is recorded, since a recall sent before the order would find nothing.
     /// The dispatcher then tries again when the next assignment is recorded.
-    pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
+    /*>>recallable_attempt*/ pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
         let record = self.ledger.get(task).filter(|record| {
             record.status == Some(TaskStatus::Assigned) && record.node == Some(node)
         });
@@ -113,6 +113,7 @@ impl Dispatcher {
         let Self { central_queue, dispatched, nodes, .. } = self;
         let key = |dispatched: &Held| {
             let speed = u64::from(nodes[dispatched.node.index()].speed);
+            // `speed` is in thousandths.
             let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
             let item = Item {
                 remaining: dispatched.item.remaining.saturating_sub(done),
@@ -153,7 +154,7 @@ impl Dispatcher {
 impl World {
     /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
     /// new one inspects running tasks.
-    pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
+    /*>>rebuild_dispatched_list*/ pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
         self.control_nodes[control.index()].dispatcher.dispatched.clear();
         self.control_nodes[control.index()].dispatcher.recalled.clear();
         if !self.active_policies.is_late_binding()

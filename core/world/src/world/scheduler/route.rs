@@ -140,7 +140,7 @@ pub(in crate::world) struct RoutedTasks {
 }
 
 #[derive(Clone, Copy)]
-struct Booking {
+/*>>RoutedAssignment*/ struct Booking {
     set: usize,
     candidate: NodeId,
     host: Host,
@@ -154,18 +154,19 @@ impl RoutedTasks {
     }
 
     /// Returns the candidate set of a task on `node`, and the ID of its host within that set.
-    pub fn choice(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
-        self.tasks.get(&task).map_or((0, node), |booking| (booking.set, booking.candidate))
+    /*>>set_and_candidate*/ pub fn choice(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
+        self.tasks.get(&task).map_or((0, node), |assignment| (assignment.set, assignment.candidate))
     }
 
-    pub fn book(&mut self, item: &Item, route: &Route, candidate: NodeId) {
+    /*>>record_assignment*/ pub fn book(&mut self, item: &Item, route: &Route, candidate: NodeId) {
         self.release(item.task);
         let host = route.hosts[candidate.index()];
         self.tasks.insert(
             item.task,
             Booking { set: route.candidate_set, candidate, host, work: item.remaining },
         );
-        if host.1.is_some() {
+        let (_, container) = host;
+if container.is_some() {
             let (count, total_work) = self.loads.entry(host).or_default();
             *count += 1;
             *total_work += item.remaining;
@@ -179,6 +180,7 @@ impl RoutedTasks {
         }
     }
 
+    /// Returns the number and the total work of the requests assigned to the replica `host`.
     pub fn load(&self, host: Host) -> (u32, Duration) {
         self.loads.get(&host).copied().unwrap_or_default()
     }
@@ -298,9 +300,9 @@ impl World {
         route
     }
 
-    /// Keeps the table of a tier for the next task.
+    /// Keeps `route`, if it is limited to a tier, so that the next task can reuse its table.
     #[inline]
-    pub(in crate::world) fn keep_route(&mut self, route: Option<Box<Route>>) {
+    /*>>recycle_route*/ pub(in crate::world) fn keep_route(&mut self, route: Option<Box<Route>>) {
         if route.as_ref().is_some_and(|route| !route.tier.is_empty()) {
             self.spare_route = route;
         }
@@ -322,7 +324,7 @@ impl World {
     /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts
     /// the decision's explanation from candidates to nodes, keeping one candidate per node.
     #[inline(never)]
-    pub(in crate::world) fn follow_route(
+    /*>>assign_through_route*/ pub(in crate::world) fn follow_route(
         &mut self,
         control: ReplicaId,
         item: &Item,

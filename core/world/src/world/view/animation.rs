@@ -20,7 +20,7 @@ impl World {
 
     /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running
     /// on `node`.
-    pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
+    /*>>task_progress*/ pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
         let (server, running) = self.running_on(node, task)?;
         let left = server.remaining(running, self.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
@@ -49,10 +49,11 @@ impl World {
     }
 
     /// Returns the oldest messages in flight, as many as a view shows.
-    pub(in crate::world) fn first_messages(&self) -> Vec<MessageView> {
+    /*>>oldest_messages*/ pub(in crate::world) fn first_messages(&self) -> Vec<MessageView> {
         let mut views: Vec<_> = self.messages().collect();
         sort_by_key(&mut views, |message| (message.id.0, 0));
-        views.truncate(SHOWN * 4);
+        // A view lists four times as many messages as tasks of one queue.
+views.truncate(SHOWN * 4);
         views
     }
 

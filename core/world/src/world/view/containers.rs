@@ -118,7 +118,7 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn protected_views(&self) -> Vec<ProtectedView> {
+    /*>>drain_blocker_views*/ pub(in crate::world) fn protected_views(&self) -> Vec<ProtectedView> {
         self.dispatcher().orchestrator.drain_blockers.clone()
     }
 }

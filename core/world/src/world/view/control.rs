@@ -123,12 +123,12 @@ impl World {
     }
 }
 
-pub(in crate::world) fn timer(replica: &Replica, wanted: Alarm) -> Option<TimerView> {
+/*>>timer_view*/ pub(in crate::world) fn timer(replica: &Replica, wanted: Alarm) -> Option<TimerView> {
     let armed = replica.timers.iter().flatten().find(|armed| armed.timer.alarm() == wanted)?;
     Some(TimerView { set: armed.set_at, due: armed.due })
 }
 
-pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
+/*>>lease_view*/ pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
     let timer = replica.process.as_ref()?.lease()?;
     replica
         .timers
@@ -139,14 +139,14 @@ pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
 }
 
 /// Returns the last [`LOG_SHOWN`] entries of a log.
-fn entries(process: &Process) -> Vec<EntryView> {
+/*>>last_entry_views*/ fn entries(process: &Process) -> Vec<EntryView> {
     let status = process.status();
     let first = status.base.0.max(status.last.0.saturating_sub(LOG_SHOWN as u64));
     let shown = (first + 1..=status.last.0).map(Index);
     shown.filter_map(|index| Some(entry(index, process.entry(index)?))).collect()
 }
 
-fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
+/*>>entry_view*/ fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
     let view_of = |kind| EntryView {
         index,
         term: entry.term,

@@ -33,13 +33,13 @@ impl World {
 
 impl ReplicaLog<'_> {
     /// Returns the index of the last entry that the disk has reported as durable.
-    pub fn confirmed(&self) -> Index {
+    /*>>last_confirmed_index*/ pub fn confirmed(&self) -> Index {
         Process::stored(&self.replica.disk.storage).last
     }
 
     /// Returns the index of the last entry that would survive a crash. It is below
     /// [`Self::confirmed`] only while the disk confirms writes that it has not persisted.
-    pub fn durable(&self) -> Index {
+    /*>>last_durable_index*/ pub fn durable(&self) -> Index {
         Process::stored(self.replica.disk.durable()).last
     }
 

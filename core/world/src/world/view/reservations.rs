@@ -40,9 +40,12 @@ impl World {
 
     /// Returns the number of processors that a task needs and its tenant's index, or `None` if the
     /// task ended long ago.
-    pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
+    /*>>cpu_demand_and_tenant*/ pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
         self.tasks
             .get(task)
-            .map(|task| (amounts(&task.attributes.demand)[0], task.attributes.tenant.index()))
+            .map(|task| {
+let [cpu, ..] = amounts(&task.attributes.demand);
+(cpu, task.attributes.tenant.index())
+})
     }
 }

@@ -50,7 +50,7 @@ impl World {
         }
     }
 
-    /// Returns whether nothing is left to happen before the end of the run.
+    /// Returns whether the run has reached its end time, a script error has stopped it, or nothing is left to happen.
     pub fn is_over(&self) -> bool {
         self.now >= self.setup.until
             || self.script_fault().is_some()
@@ -194,14 +194,13 @@ impl World {
         let means = self
             .tenant_slowdowns
             .iter()
-            .filter(|share| share.0 > 0)
+            .filter(|(tasks, _)| *tasks > 0)
             .map(|(tasks, sum)| *sum as f64 / *tasks as f64);
         if means.clone().count() < 2 { task_fairness } else { jain(means) }
     }
 
-    /// Returns the class and the minimum lateness of each open task that can no longer meet its
-    /// deadline.
-    fn overdue(&self) -> Vec<(ClassId, Duration)> {
+    /// Returns the class and the lateness so far of each open task that has already missed its deadline.
+    /*>>overdue_tasks*/ fn overdue(&self) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
             let due = task.arrival + task.attributes.deadline?;
             let has_work =

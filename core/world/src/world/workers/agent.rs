@@ -146,7 +146,7 @@ impl World {
 
     /// Adds a container that is already running and ready when the simulation begins. It must fit
     /// on `node`.
-    pub(in crate::world) fn host_initial(
+    /*>>host_initial_container*/ pub(in crate::world) fn host_initial(
         &mut self,
         node: NodeId,
         id: ContainerId,
@@ -198,8 +198,8 @@ impl World {
         }
     }
 
-    /// Fetches the image of a container, if that takes time.
-    fn pull(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
+    /// Starts pulling the image of a container, or starts the container at once if the image needs no more time.
+    /*>>pull_image*/ fn pull(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let service = hosted.service;
         let version = hosted.version;
@@ -335,7 +335,7 @@ impl World {
     }
 
     /// Reports a container's new `status` to the control plane.
-    fn report_state(
+    /*>>report_container_state*/ fn report_state(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -361,7 +361,7 @@ impl World {
     }
 
     /// Sends a container's last report again.
-    fn repeat_state(
+    /*>>resend_container_state*/ fn repeat_state(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -379,7 +379,7 @@ impl World {
 
     /// Sends the last report of every container to a new leader, which recalls those that should
     /// not be on `node`.
-    pub(in crate::world) fn repeat_states(
+    /*>>resend_container_states*/ pub(in crate::world) fn repeat_states(
         &mut self,
         node: NodeId,
         cause: Option<Seq>,
@@ -394,7 +394,7 @@ impl World {
 
     /// Handles the acknowledgement of a container's report, and forgets the container if that
     /// report was its final one.
-    pub(in crate::world) fn on_state_acked(
+    /*>>on_container_state_acked*/ pub(in crate::world) fn on_state_acked(
         &mut self,
         node: NodeId,
         container: ContainerId,

@@ -34,7 +34,7 @@ impl Server {
 
 impl World {
     #[cold]
-    pub(super) fn begin_switch(
+    /*>>begin_context_switch*/ pub(super) fn begin_switch(
         &mut self,
         id: ServerId,
         running: Running,
@@ -55,7 +55,7 @@ impl World {
     }
 
     #[cold]
-    pub(super) fn end_switch(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+    /*>>end_context_switch*/ pub(super) fn end_switch(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
         let Running { item, slice, .. } = server.remove_running(index, self.now);

@@ -10,7 +10,7 @@ use switchyard_trace::trace::AnySink;
 
 impl World {
     /// Discards all tasks and containers of a worker. Returns their number.
-    pub(in crate::world) fn lose_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> u32 {
+    /*>>discard_tasks_and_containers*/ pub(in crate::world) fn lose_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> u32 {
         if self.batch.is_some() {
             self.roll_back_all(node, sink);
         }
@@ -33,7 +33,7 @@ impl World {
 
     /// Suspends a worker's tasks and containers, because it freezes or its speed is about to
     /// change.
-    pub(in crate::world) fn hold_worker(&mut self, node: NodeId) {
+    /*>>suspend_worker*/ pub(in crate::world) fn hold_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.hold_server(id));
         self.hold_containers(node);
         self.share_cpu(node);
@@ -46,7 +46,7 @@ impl World {
         self.share_cpu(node);
     }
 
-    pub(in crate::world) fn hold_server(&mut self, id: ServerId) {
+    /*>>suspend_server*/ pub(in crate::world) fn hold_server(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
         if server.is_suspended {
             return;

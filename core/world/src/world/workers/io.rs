@@ -48,7 +48,7 @@ impl IoPlan {
     /// Returns the work that will remain at the next I/O of a task that now has `left` of its
     /// `work` remaining, or zero if it runs to its end first.
     #[inline]
-    pub fn left_at_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
+    /*>>work_left_at_next_io*/ pub fn left_at_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
         let done = work.saturating_sub(left);
         let next = match self {
             Self::Never => None,
@@ -56,7 +56,8 @@ impl IoPlan {
                 done.0.checked_div(every.0).map(|times| (times + 1).saturating_mul(every.0))
             }
             Self::Bursts(index) => {
-                split(&setup.bursts[index], done).1.first().map(|burst| burst.after.0)
+                let (_, upcoming) = split(&setup.bursts[index], done);
+upcoming.first().map(|burst| burst.after.0)
             }
         };
         next.map_or(Duration::ZERO, |next| work.saturating_sub(Duration(next)))
@@ -68,9 +69,8 @@ impl IoPlan {
             Self::Never => None,
             Self::Periodic(io) => Some((io.length, "")),
             Self::Bursts(index) => {
-                let burst = split(&setup.bursts[index], done)
-                    .0
-                    .last()
+                let (begun, _) = split(&setup.bursts[index], done);
+let burst = begun.last()
                     .filter(|burst| burst.after == done)?;
                 Some((burst.length, &burst.device))
             }
@@ -78,7 +78,7 @@ impl IoPlan {
     }
 }
 
-/// Splits `bursts` into those that have begun after `done` work and the rest.
+/// Splits `bursts` into those that have begun by the time `done` work is complete, and the rest.
 fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
     bursts.split_at(bursts.partition_point(|burst| burst.after <= done))
 }
@@ -100,14 +100,14 @@ impl World {
 
     /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
     #[inline]
-    pub(in crate::world) fn note_burst(&self, item: &mut Item) {
+    /*>>pass_burst_to_discipline*/ pub(in crate::world) fn note_burst(&self, item: &mut Item) {
         if self.active_policies.notes_bursts {
             self.note_burst_end(item);
         }
     }
 
     #[inline(never)]
-    fn note_burst_end(&self, item: &mut Item) {
+    /*>>pass_burst_end*/ fn note_burst_end(&self, item: &mut Item) {
         if let Some(task) = self.tasks.get(item.task) {
             let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
             // The discipline sees predicted lengths, so the burst is the same share of the

@@ -176,7 +176,7 @@ impl Server {
     /// Returns the index in `running` of the attempt whose timer is due.
     #[inline]
     pub fn index_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
-        let is_due = |run: RunKey| run.0 == task && run.1 as u8 == attempt;
+        let is_due = |(run_task, run_attempt): RunKey| run_task == task && run_attempt as u8 == attempt;
         let shared = |share: &SharingState| {
             share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.positions[run])
         };
@@ -244,7 +244,7 @@ impl World {
     /// Sets the single timer of a processor-sharing server to the time at which its next task
     /// stops.
     #[inline]
-    pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
+    /*>>arm_sharing_timer*/ pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
         if self.workers[id].processor_share.is_some() {
             self.arm_next_stop(id);
         }
@@ -266,7 +266,7 @@ impl World {
     }
 
     /// Cancels the timer of a processor-sharing server.
-    pub(in crate::world) fn disarm_shared(&mut self, id: ServerId) {
+    /*>>cancel_sharing_timer*/ pub(in crate::world) fn disarm_shared(&mut self, id: ServerId) {
         if let Some(share) = &mut self.workers[id].processor_share {
             self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         }

@@ -48,7 +48,7 @@ pub(in crate::world) enum ServingState {
 }
 
 impl ContainerServer {
-    pub fn is_open(&self) -> bool {
+    /*>>accepts_requests*/ pub fn is_open(&self) -> bool {
         matches!(self.state, ServingState::Serving | ServingState::Hung)
     }
 
@@ -209,7 +209,8 @@ impl World {
             let setup = &services[service.index()];
             let limit =
                 if server.is_suspended { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
-            (u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
+            // Demands and grants are in millionths of a processor; other CPU amounts are in thousandths.
+(u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
         let mut reserved_busy = 0;
@@ -243,11 +244,14 @@ impl World {
 
 /// Returns the weighted max-min fair shares of `total`. Each claim is `(demand, weight)`.
 fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
-    let mut shares: Vec<_> = claims.iter().map(|claim| claim.0).collect();
+    let mut shares: Vec<_> = claims.iter().map(|(demand, _)| *demand).collect();
     if shares.iter().sum::<u64>() > total {
         let mut order: Vec<_> = (0..claims.len()).collect();
-        sort_by_key(&mut order, |index| (claims[*index].0 * 1_000 / claims[*index].1, 0));
-        let mut weights: u64 = claims.iter().map(|claim| claim.1).sum();
+        sort_by_key(&mut order, |index| {
+let (demand, weight) = claims[*index];
+(demand * 1_000 / weight, 0)
+});
+        let mut weights: u64 = claims.iter().map(|(_, weight)| *weight).sum();
         for index in order {
             let (demand, weight) = claims[index];
             shares[index] =

@@ -28,14 +28,14 @@ use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 const TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Number of unanswered heartbeats after which a worker tries the next control node.
-const SILENT_BEATS_MAX: u8 = 3;
+/*>>UNANSWERED_HEARTBEATS_MAX*/ const SILENT_BEATS_MAX: u8 = 3;
 
 /// Maximum number of redirects that a worker follows before it waits for a timeout.
 const REDIRECTS_MAX: u8 = 3;
 
 /// Number of ended attempts that a worker remembers, to recognise duplicate orders after their
 /// reports are acknowledged.
-const ACKED_MAX: usize = 64;
+/*>>ENDED_ATTEMPTS_MAX*/ const ACKED_MAX: usize = 64;
 
 /// An unacknowledged report, with the control nodes that it was sent to and the time of its last
 /// transmission.
@@ -43,7 +43,7 @@ const ACKED_MAX: usize = 64;
 pub(in crate::world) struct UnackedReport {
     body: MessageBody,
     notified: ReplicaSet,
-    at: Time,
+    /*>>sent_at*/ at: Time,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -67,7 +67,7 @@ pub(in crate::world) struct ReportOutbox {
     acknowledged_by: Option<ReplicaId>,
     search: LeaderSearch,
     /// The number of heartbeats since a leader last answered, or a redirect was followed.
-    silent_beats: u8,
+    /*>>unanswered_heartbeats*/ silent_beats: u8,
     /// Number of redirects followed since the last timeout.
     redirect_count: u8,
     /// Recently ended attempts, newest last.
@@ -78,7 +78,7 @@ pub(in crate::world) struct ReportOutbox {
 }
 
 impl ReportOutbox {
-    /// Forgets what is not on the disk.
+    /// Forgets what a crash loses. The term and the results on disk stay, as do the presumed leader, `has_timer` and `highest_task`.
     pub fn clear_volatile(&mut self) {
         let results = std::mem::take(&mut self.results);
         let Self { leader, term, has_timer, highest_task, .. } = *self;
@@ -209,7 +209,7 @@ impl World {
 
     /// Returns the control node to which a worker sends its messages.
     #[inline]
-    pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
+    /*>>presumed_leader_site*/ pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
         Site::Control(
             self.replicated_plane
                 .as_ref()

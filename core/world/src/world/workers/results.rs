@@ -20,11 +20,11 @@ pub(in crate::world) struct StoredResult {
 }
 
 impl World {
-    pub(in crate::world) fn results_of(&self, node: NodeId) -> &[StoredResult] {
+    /*>>stored_results*/ pub(in crate::world) fn results_of(&self, node: NodeId) -> &[StoredResult] {
         self.replicated_plane.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
     }
 
-    pub(in crate::world) fn check_results(&self, name: &str) -> Result<(), String> {
+    /*>>check_has_intact_result*/ pub(in crate::world) fn check_results(&self, name: &str) -> Result<(), String> {
         if self.results_of(self.node_by_name(name)?).iter().all(|result| result.corrupted) {
             Err(format!("the disk of {name} has no intact result"))
         } else {
@@ -50,7 +50,7 @@ impl World {
 
     /// Reports the results on the disk of a worker that is starting.
     #[inline(never)]
-    pub(in crate::world) fn read_results(
+    /*>>report_stored_results*/ pub(in crate::world) fn read_results(
         &mut self,
         node: NodeId,
         cause: Option<Seq>,

@@ -165,10 +165,10 @@ impl World {
         } else {
             self.time_to_fetch(item.task, node)
         };
-        let mut io_at = Duration::ZERO;
+        let mut work_left_at_io = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.flow, now);
-            io_at = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
+            work_left_at_io = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
         }
         let kind = EventKind::TaskStarted {
             task: item.task,
@@ -185,7 +185,7 @@ impl World {
         let service_goal = server.served_target(item.left.get() + fetch, now);
         let index = server.running.len();
         server.add_running(Running {
-            left_at_io: io_at,
+            left_at_io: work_left_at_io,
             service_goal,
             start_event,
             ..Running::new(item, slice, now, now + fetch)
@@ -229,7 +229,7 @@ impl World {
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
     /// its slice or context switch.
     #[inline]
-    pub(in crate::world) fn on_run_end(
+    /*>>on_task_timer*/ pub(in crate::world) fn on_run_end(
         &mut self,
         node: NodeId,
         task: TaskId,
@@ -297,7 +297,7 @@ impl World {
     }
 
     #[inline]
-    fn finish(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+    /*>>finish_running_task*/ fn finish(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.now;
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
@@ -448,7 +448,7 @@ impl World {
     }
 
     /// Discards all running, blocked and waiting tasks of a server. Returns their number.
-    pub(super) fn lose_tasks(&mut self, id: ServerId) -> usize {
+    /*>>discard_server_tasks*/ pub(super) fn lose_tasks(&mut self, id: ServerId) -> usize {
         let worker = &self.workers[id.node.index()];
         let queue = self.local_queue(id, worker.boot_count + 1, worker.queue_stream);
         let server = &mut self.workers[id];

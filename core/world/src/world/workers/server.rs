@@ -76,7 +76,7 @@ pub(in crate::world) struct Server {
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them
     /// beyond their requests.
-    pub reserved_busy: u32,
+    /*>>cpu_beyond_requests*/ pub reserved_busy: u32,
     /// Thousandths of processors that are allocated but in a context switch.
     pub switching_cpu: u32,
     /// Thousandths of busy processors, integrated over time until `metered_until`.
@@ -86,7 +86,7 @@ pub(in crate::world) struct Server {
 
 /// A task that runs.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct Running {
+/*>>RunningTask*/ pub(in crate::world) struct Running {
     /// The task's queue item. Its `left` and `remaining` are as of `since`, and its `queued` is the
     /// time at which it was scheduled.
     pub item: Item,
@@ -189,7 +189,7 @@ impl Server {
 
     /// Returns the time that `work` takes at the server's speed.
     #[inline]
-    pub(in crate::world) fn time_for(&self, work: Duration) -> Duration {
+    /*>>time_for_work*/ pub(in crate::world) fn time_for(&self, work: Duration) -> Duration {
         match self.speed {
             FULL_SPEED => work,
             speed => {
@@ -201,7 +201,7 @@ impl Server {
 
     /// Returns the actual, not the predicted, remaining work of a running task.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
+    /*>>remaining_work*/ pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
         match &self.processor_share {
             Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
             _ => running
@@ -249,8 +249,9 @@ impl Server {
     }
 
     /// Passes the server's resources and running tasks to its queue discipline.
-    pub fn inform_queue(&mut self, node: NodeId, now: Time) {
+    /*>>pass_state_to_queue*/ pub fn inform_queue(&mut self, node: NodeId, now: Time) {
         let Self { capacity, free, speed, .. } = *self;
+        // `Machine::speed` is in thousandths, and the server's speed in millionths.
         let machine =
             Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
         let held =
@@ -321,5 +322,6 @@ impl Server {
 /// Returns the speed of a server whose worker has `speed` and which gets `cpu_share` millionths of
 /// the CPU that its tasks demand.
 pub(super) fn throttled_speed(speed: Speed, cpu_share: u64) -> u64 {
-    (u64::from(speed.0) * cpu_share / 1_000).max(1)
+    // `speed` is in thousandths, so the result is in millionths.
+(u64::from(speed.0) * cpu_share / 1_000).max(1)
 }

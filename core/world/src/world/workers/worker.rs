@@ -208,7 +208,7 @@ impl Worker {
             + self.unread_orders().count()
     }
 
-    /// Returns the last time that a task started or stopped on the worker.
+    /// Returns the last time that the worker's CPU usage was metered, which happens whenever a task or container starts or stops, or a server is suspended or resumed.
     pub fn last_active(&self) -> Time {
         self.servers().map(|server| server.metered_until).fold(Time::ZERO, Time::max)
     }
@@ -342,7 +342,7 @@ impl World {
 
     /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed
     /// container is lost.
-    pub(in crate::world) fn send_back(
+    /*>>return_to_dispatcher*/ pub(in crate::world) fn send_back(
         &mut self,
         id: ServerId,
         &Item { task, attempt, left, .. }: &Item,
@@ -395,7 +395,7 @@ impl World {
         }
     }
 
-    /// Sets the next heartbeat of a worker.
+    /// Sets the timer for a worker's next heartbeat, unless one is already set.
     pub(in crate::world) fn arm_heartbeat(&mut self, node: NodeId, after: Duration) {
         if !self.workers[node.index()].heartbeat_pending {
             self.workers[node.index()].heartbeat_pending = true;

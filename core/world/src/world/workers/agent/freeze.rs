@@ -21,7 +21,7 @@ impl World {
 
     /// Suspends the timers of a worker's containers, because the worker freezes or its speed is
     /// about to change.
-    pub(in crate::world) fn hold_containers(&mut self, node: NodeId) {
+    /*>>suspend_containers*/ pub(in crate::world) fn hold_containers(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
         if worker.agent.hosted.is_empty() || worker.agent.frozen_since.is_some() {
             return;

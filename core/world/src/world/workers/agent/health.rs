@@ -107,6 +107,7 @@ impl ContainerRun {
     }
 
     fn begin_checks_after_startup(&mut self, spec: &ServiceSpec, uptime: Duration, now: Time) {
+        // `KINDS[0]` is the startup check.
         for kind in &KINDS[1..] {
             if let Some(health) = kind.settings(spec) {
                 self.checks[*kind as usize].begin(health, uptime, now);
@@ -116,7 +117,7 @@ impl ContainerRun {
 
     /// Marks all checks as passing, for a container that was already running when the simulation
     /// began.
-    pub(super) fn pass_checks(&mut self) {
+    /*>>mark_checks_passing*/ pub(super) fn pass_checks(&mut self) {
         for check in &mut self.checks {
             check.has_passed = true;
             check.is_passing = true;
@@ -173,6 +174,7 @@ impl World {
         };
         let spec = &self.setup.services[hosted.service.index()].spec;
         hosted.run.hung = true;
+        // `KINDS[0]` is the startup check, which does not run again.
         for kind in &KINDS[1..] {
             let check = &mut hosted.run.checks[*kind as usize];
             if let Some(health) = kind.settings(spec).filter(|_| check.is_passing) {

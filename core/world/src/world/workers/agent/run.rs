@@ -15,6 +15,7 @@ impl Worker {
         let ContainerRun { remaining, since, .. } = hosted.run;
         let elapsed =
             if hosted.phase == Phase::Running { now.since(since) } else { Duration::ZERO };
+        // `speed` is in thousandths.
         let done = u128::from(elapsed.0) * u128::from(self.speed.0) / 1_000;
         remaining.saturating_sub(Duration(done.min(u128::from(u64::MAX)) as u64))
     }
@@ -22,7 +23,7 @@ impl Worker {
 
 impl World {
     /// Creates the state of a container run that begins now.
-    pub(super) fn new_run(&self, hosted: &HostedContainer) -> ContainerRun {
+    /*>>new_container_run*/ pub(super) fn new_run(&self, hosted: &HostedContainer) -> ContainerRun {
         let now = self.now;
         let HostedContainer {
             service, replica, version, attempt, restarts, total_failures, ..
@@ -49,7 +50,7 @@ impl World {
     }
 
     /// Starts a container whose image has been pulled.
-    pub(super) fn launch(
+    /*>>launch_container*/ pub(super) fn launch(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -76,7 +77,7 @@ impl World {
     }
 
     /// Sets the timer of a running container to whatever happens to it next.
-    pub(super) fn arm_container(&mut self, node: NodeId, container: ContainerId) {
+    /*>>arm_container_timer*/ pub(super) fn arm_container(&mut self, node: NodeId, container: ContainerId) {
         let worker = &self.workers[node.index()];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
             return;
