@@ -83,7 +83,7 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
 }
 
 /// Returns the source code of axe-core, or `None` if it is unavailable.
-pub fn axe() -> Result<Option<String>> {
+/*>>axe_source*/ pub fn axe() -> Result<Option<String>> {
     let Some(axe) = needed("axe-core", tools::node_file("axe-core/axe.min.js")?) else {
         return Ok(None);
     };
@@ -91,7 +91,7 @@ pub fn axe() -> Result<Option<String>> {
 }
 
 /// Waits until a worker is busy, so that there are cards, bars and lines to check.
-async fn until_something_runs(page: &Page) -> Result<()> {
+/*>>wait_for_busy_worker*/ async fn until_something_runs(page: &Page) -> Result<()> {
     let script = "return document.querySelector('.run, .crate, .pod') !== null";
     page.wait_for("work on a card", async || {
         Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))
@@ -110,13 +110,13 @@ pub async fn check_accessibility(page: &Page, axe: &str, description: &str) -> R
     Ok(())
 }
 
-const TABS: &str =
+/*>>LIST_TAB_IDS*/ const TABS: &str =
     r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
 
 const IS_DIALOG_OPEN: &str =
     "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
-const CLICK: &str = r#"
+/*>>CLICK_BY_ID_PREFIX*/ const CLICK: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);
 one?.click();
 return one !== null;"#;

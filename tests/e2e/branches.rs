@@ -265,7 +265,7 @@ async fn attribute<T: serde::de::DeserializeOwned>(page: &Page, id: &str, name: 
 
 /// Measurements of one rendered cluster view.
 #[derive(Debug, Deserialize)]
-struct Stage {
+/*>>RenderedCluster*/ struct Stage {
     now: String,
     nodes: usize,
     workers: usize,
@@ -276,7 +276,7 @@ struct Stage {
     width: f64,
 }
 
-const STAGES: &str = r#"
+/*>>MEASURE_CLUSTERS*/ const STAGES: &str = r#"
 return [...document.querySelectorAll(".future-column")].map((column) => ({
   now: column.dataset.now,
   nodes: column.querySelectorAll(".seat").length,
@@ -288,7 +288,7 @@ return [...document.querySelectorAll(".future-column")].map((column) => ({
 
 /// Returns, for each cluster view, whether `w1` is marked as different both visually and in its
 /// ARIA label.
-async fn differing(page: &Page) -> Result<Vec<bool>> {
+/*>>w1_difference_marks*/ async fn differing(page: &Page) -> Result<Vec<bool>> {
     let script = "
         return [...document.querySelectorAll('[data-testid=worker-w1]')].map((name) => {
             const marked = getComputedStyle(name.closest('.card'), '::after').content.includes('≠');

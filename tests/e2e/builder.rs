@@ -9,7 +9,7 @@ use std::time::Duration;
 use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, visit};
 
-async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
+/*>>fill_and_submit*/ async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
     page.fill(id, text).await?;
     page.press(&[Key::Enter]).await
 }
@@ -79,7 +79,7 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         let is_visible = "getComputedStyle(document.querySelector('[data-testid=fault-bar]')).overflow === 'visible'";
         page.wait_for_js("the name beside the bar to be seen", is_visible).await?;
         let duration = Some(Duration::ZERO);
-        let width = page.find("scrubber").await?.rectangle().await?.2;
+        let (_, _, width, _) = page.find("scrubber").await?.rectangle().await?;
         let drag = MouseActions::new("mouse".to_owned())
             .then(PointerAction::MoveToElement { element: page.find("fault-bar").await?, duration, x: -6.0, y: 0.0 })
             .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })

@@ -27,8 +27,8 @@ struct DecodedClip {
     changed: u32,
 }
 
-async fn open(page: &Page, seconds: u32) -> Result<()> {
-    // The page's Content Security Policy forbids video, because only this test plays one.
+/*>>open_clip_export*/ async fn open(page: &Page, seconds: u32) -> Result<()> {
+    // The page's Content Security Policy forbids video, since the page itself plays none. This test does, so it bypasses the policy.
     page.chromium("Page.setBypassCSP", json!({ "enabled": true })).await?;
     page.open_at("leader-crash", Time(12_000_000)).await?;
     page.chromium("Page.setBypassCSP", json!({ "enabled": false })).await?;

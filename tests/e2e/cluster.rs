@@ -24,7 +24,7 @@ const PODS: &str = r#"{"apiVersion": "v1", "kind": "PodList", "items": [
   {"metadata": {"name": "acme-web", "resourceVersion": "1"}, "spec": {"nodeName": "acme-1", "containers": [{"image": "acme", "resources": {"requests": {"cpu": 3}}}]}},
   {"metadata": {"name": "acme-<b>"}, "spec": {"containers": [{"image": "acme", "resources": {"requests": {"cpu": 3}}}]}}]}"#;
 
-const DROP: &str = "
+/*>>DROP_FILES*/ const DROP: &str = "
 const data = new DataTransfer();
 for (const [name, text] of arguments) data.items.add(new File([text], name));
 document.querySelector('.page').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";

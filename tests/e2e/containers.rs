@@ -115,7 +115,7 @@ spec: {nodeSelector: {zone: nowhere}, containers: [{image: x}]}
 ";
 
 /// Invalid CPU requests, each with the expected position, path and part of the error message.
-const BAD: &[(&str, [&str; 3])] = &[
+/*>>INVALID_CPU_REQUESTS*/ const BAD: &[(&str, [&str; 3])] = &[
     (
         "cpu: 100x",
         [

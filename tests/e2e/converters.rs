@@ -47,7 +47,7 @@ fn lesson(site: &str) -> Result<String> {
 
 /// Pipes `text` through `command` and returns the output, or `None` if the program is not
 /// installed.
-fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
+/*>>pipe_through*/ fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
     let name = command.get_program().to_string_lossy().into_owned();
     if on_path(&name).is_none() {
         missing(&name);
@@ -61,7 +61,7 @@ fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
 }
 
 /// Returns the HTML that each available converter produces from `text`, by converter name.
-fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, String>> {
+/*>>convert_with_each_tool*/ fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, String>> {
     let mut html_by_converter = BTreeMap::new();
     if let Some(packages) = packages {
         let script = root()?.join("tests/e2e/converters/convert.mjs");
@@ -83,7 +83,7 @@ fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, Strin
 }
 
 /// Returns `html` after a round trip through TinyMCE, configured as in Moodle.
-async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
+/*>>round_trip_through_tinymce*/ async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
     let editor = Server::start(&packages.join("node_modules/tinymce"), 0)?;
     let head = format!("<script src=\"{}tinymce.min.js\"></script>", editor.address());
     let host = Host::serve("editor", &head, "<textarea></textarea>")?;

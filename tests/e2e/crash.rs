@@ -95,7 +95,7 @@ async fn crash(page: &Page, worker: &str) -> Result<()> {
 }
 
 /// Checks that each of `tasks` completed exactly once, on a worker other than `crashed`.
-async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) -> Result<()> {
+/*>>check_finished_once_elsewhere*/ async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) -> Result<()> {
     for task in tasks {
         let done = page.events(&format!("{task} is done")).await?;
         ensure!(done.len() == 1, "{task} was not done once: {done:?}");

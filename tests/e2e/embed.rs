@@ -13,7 +13,7 @@ use crate::harness::{Page, scratch, visit};
 const SOLUTION: [&str; 4] = ["seek('4s')", "act('isolate: n1')", "seek('8s')", "act('heal: all')"];
 
 /// A third-party page, on a port of its own.
-pub struct Host {
+/*>>ThirdPartySite*/ pub struct Host {
     pub server: Server,
     folder: PathBuf,
 }
@@ -49,7 +49,7 @@ pub async fn call_figure(page: &Page, call: &str) -> Result<Value> {
     Ok(page.client.execute_async(&script, Vec::new()).await?)
 }
 
-fn element(page: &Page, attributes: &str) -> String {
+/*>>figure_element_html*/ fn element(page: &Page, attributes: &str) -> String {
     let script = format!("<script type=\"module\" src=\"{}figure.js\"></script>", page.address);
     let listeners = "<script>window.heard = {}; for (const name of ['ready', 'event', 'solved', 'error'])
         addEventListener(name, (event) => { if (event.detail) (heard[name] ??= []).push(event.detail); }, true);</script>";
@@ -212,7 +212,8 @@ async fn a_figure_fits_its_slide_passes_its_keys_on_and_follows_a_dark_switch() 
         page.wait_for_js("the dark theme", "document.documentElement.dataset.theme === 'dark'").await?;
         page.find("scrubber").await?.send_keys(&fantoccini::key::Key::PageDown).await?;
         page.client.enter_parent_frame().await?;
-        page.wait_for_js("the key", "window.turned === 34").await?;
+        // The key codes of Page Down and Page Up are 34 and 33.
+page.wait_for_js("the key", "window.turned === 34").await?;
 
         let laboratory = "const figure = document.querySelector('switchyard-figure');
             figure.setAttribute('views', 'operations'); figure.setAttribute('scenario', 'lock-without-fencing')";

@@ -85,6 +85,7 @@ const LOCATE_ELEMENT: &str = "
     return [x + outer.left, y + outer.top];";
 
 impl Pointer {
+    /// Presses the element `id` at `fraction` of its width from the left.
     async fn press(self, page: &Page, id: &str, fraction: f64) -> Result<()> {
         let script = format!("{FIGURE_PRELUDE}{LOCATE_ELEMENT}");
         // An iframe grows with its content, so wait until the target has stopped moving.
@@ -158,13 +159,13 @@ async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
     page.wait_for(step, has_arrived).await
 }
 
-async fn code(page: &Page) -> Result<String> {
+/*>>wait_for_completion_code*/ async fn code(page: &Page) -> Result<String> {
     let code = format!("{FIGURE_PRELUDE} return one('code')?.textContent ?? null");
     page.wait_for("the code", async || page.evaluate::<Option<String>>(&code, vec![]).await).await
 }
 
 /// Performs the `steps` of a solution with the mouse.
-pub async fn with_mouse(page: &Page, steps: &[&str]) -> Result<()> {
+/*>>perform_steps_with_mouse*/ pub async fn with_mouse(page: &Page, steps: &[&str]) -> Result<()> {
     for step in steps {
         perform_step(page, Pointer::Mouse, step).await.with_context(|| format!("at {step}"))?;
     }

@@ -18,7 +18,7 @@ use crate::{
 const JOBS: usize = 228;
 
 /// Invalid scenario texts, each with the expected position, path and part of the error message.
-const BAD: &[(&str, [&str; 3])] = &[
+/*>>INVALID_SCENARIOS*/ const BAD: &[(&str, [&str; 3])] = &[
     (
         "version: 1\nnodes: [{count: 2, cpu: 1}]\npolicies:\n  queue: fcsf\n",
         ["line 4, column 10", "policies.queue", "fcfs"],
@@ -242,7 +242,7 @@ pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
 
 /// Generates a parallel machine's log in the Standard Workload Format, with jobs of all sizes, many
 /// of which must queue.
-fn workload() -> String {
+/*>>generate_swf_log*/ fn workload() -> String {
     let mut rng = Rng::stream(1, "log");
     let mut log = String::from("; Version: 2.2\n; Computer: Test machine\n; MaxProcs: 64\n");
     let mut submit = 0;

@@ -103,7 +103,7 @@ impl Bar {
 }
 
 /// Returns the bar that has the focus, if any.
-async fn bar(page: &Page) -> Result<Option<Bar>> {
+/*>>focused_bar*/ async fn bar(page: &Page) -> Result<Option<Bar>> {
     let script = "
         const focused = document.activeElement;
         return focused?.dataset.testid === 'span' ? focused.getAttribute('aria-label') : null";
@@ -115,7 +115,7 @@ async fn wait_for_other_bar(page: &Page, previous: &Bar) -> Result<Bar> {
     page.wait_for("another bar", async || Ok(bar(page).await?.filter(|bar| bar != previous))).await
 }
 
-async fn bar_by_tab(page: &Page) -> Result<Bar> {
+/*>>tab_to_bar*/ async fn bar_by_tab(page: &Page) -> Result<Bar> {
     tab_to(page, "span").await?;
     bar(page).await?.context("a bar has the focus")
 }
@@ -130,8 +130,8 @@ async fn tab_to(page: &Page, test_id: &str) -> Result<()> {
     bail!("tab does not lead to {test_id}")
 }
 
-async fn focused(page: &Page) -> Result<String> {
+/*>>focused_test_id*/ async fn focused(page: &Page) -> Result<String> {
     page.evaluate("return document.activeElement?.dataset.testid ?? ''", Vec::new()).await
 }
 
-const VALUE: &str = "return document.activeElement.value ?? ''";
+/*>>READ_FOCUSED_VALUE*/ const VALUE: &str = "return document.activeElement.value ?? ''";

@@ -20,7 +20,7 @@ digraph build {
 ";
 
 /// Returns the number of tasks in the graph that are in `state`.
-async fn count(page: &Page, state: &str) -> Result<usize> {
+/*>>count_tasks_in_state*/ async fn count(page: &Page, state: &str) -> Result<usize> {
     page.evaluate(
         "return document.querySelectorAll(`.vertex.${arguments[0]}`).length",
         vec![json!(state)],
@@ -29,7 +29,7 @@ async fn count(page: &Page, state: &str) -> Result<usize> {
 }
 
 /// Returns the state of the task `name`.
-async fn state(page: &Page, name: &str) -> Result<Option<String>> {
+/*>>task_state*/ async fn state(page: &Page, name: &str) -> Result<Option<String>> {
     let script = "return document.querySelector(`[data-testid='vertex-${arguments[0]}']`)?.dataset.state ?? null";
     page.evaluate(script, vec![json!(name)]).await
 }

@@ -11,9 +11,9 @@ use crate::{
     harness::{Page, visit},
 };
 
-const STALE: &str = "<b>A,write,x,1,0,10\n<b>A,write,x,2,20,30\n<img src=x>,read,x,1,40,50\n";
+/*>>STALE_READ_HISTORY*/ const STALE: &str = "<b>A,write,x,1,0,10\n<b>A,write,x,2,20,30\n<img src=x>,read,x,1,40,50\n";
 
-const DROP: &str = "
+/*>>DROP_FILE*/ const DROP: &str = "
 const data = new DataTransfer();
 data.items.add(new File([arguments[1]], arguments[0]));
 document.querySelector('main').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";

@@ -11,7 +11,7 @@ const HORIZONTAL_OVERFLOW: &str =
     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 const PATH: &str = "return location.pathname + location.hash";
 
-async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
+/*>>emulate_media*/ async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
     let features: Vec<_> =
         features.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
     page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await.map(drop)
@@ -19,7 +19,7 @@ async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_first_page_reads_without_a_script() -> Result<()> {
+async fn landing_page_is_readable_without_javascript() -> Result<()> {
     visit_under("first_page_unscripted", "switchyard/", async |page| {
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         for path in ["", "zh/"] {
@@ -110,7 +110,7 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_first_page_fits_every_screen_and_axe_finds_nothing() -> Result<()> {
+async fn landing_page_fits_every_screen_and_is_accessible() -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit("first_page_fits", async |page| {
         for (path, scheme) in [("", "light"), ("zh/", "dark")] {

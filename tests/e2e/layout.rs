@@ -50,7 +50,7 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
     .await
 }
 
-async fn every_size(page: &Page, theme: &str) -> Result<()> {
+/*>>check_every_size*/ async fn every_size(page: &Page, theme: &str) -> Result<()> {
     let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
     page.chromium("Emulation.setEmulatedMedia", feature).await?;
     page.open(&format!("#{}", eventful_link()?)).await?;
@@ -73,7 +73,8 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
             })
             .await?;
             check_fits_window(page, sheet).await?;
-            page.type_text("\u{e00c}").await?;
+            // U+E00C is WebDriver's Escape key.
+page.type_text("\u{e00c}").await?;
             page.wait_for("no sheet", async || {
                 Ok((!page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?).then_some(()))
             })

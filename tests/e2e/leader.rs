@@ -41,7 +41,7 @@ pub async fn control_nodes(page: &Page) -> Result<Vec<ControlNode>> {
 
 /// Waits for a live leader and returns it. If `previous` is given, the leader must be another node
 /// in a later term.
-pub async fn leader(page: &Page, previous: Option<&ControlNode>) -> Result<ControlNode> {
+/*>>wait_for_leader*/ pub async fn leader(page: &Page, previous: Option<&ControlNode>) -> Result<ControlNode> {
     page.wait_for("a leader", async || {
         let nodes = control_nodes(page).await?;
         let is_new_leader = |node: &&ControlNode| {

@@ -18,7 +18,7 @@ fn pages() -> Vec<&'static str> {
 const FIRST_FIGURE_PRELUDE: &str = "const inner = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')?.contentDocument;";
 
 /// Script that returns the URLs of all resources that the page has loaded.
-const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
+/*>>LIST_LOADED_URLS*/ const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
 const HORIZONTAL_OVERFLOW: &str =
     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 
@@ -79,7 +79,7 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_first_figure_plays_by_itself_unless_motion_is_unwelcome() -> Result<()> {
+async fn first_figure_autoplays_unless_motion_is_reduced() -> Result<()> {
     visit("lesson_opens", async |page| {
         page.virtual_clock(100).await?;
         set_preferences(page, "light", "reduce").await?;

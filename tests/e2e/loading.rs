@@ -44,13 +44,13 @@ async fn wait_for_text(page: &Page, selector: &str, expected: &str) -> Result<()
     .map(drop)
 }
 
-async fn hold_and_load(page: &Page, path: &str) -> Result<()> {
+/*>>load_with_stalled_download*/ async fn hold_and_load(page: &Page, path: &str) -> Result<()> {
     page.simulate_first_visit().await?;
     page.add_init_script(STALL_DOWNLOAD).await?;
     page.load(path).await
 }
 
-async fn release(page: &Page) -> Result<()> {
+/*>>resume_download*/ async fn release(page: &Page) -> Result<()> {
     page.evaluate("release()", Vec::new()).await
 }
 
@@ -151,7 +151,7 @@ async fn a_failed_load_offers_retry() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_host_that_refuses_the_packed_program_sends_the_plain_one() -> Result<()> {
+async fn uncompressed_wasm_is_loaded_if_the_compressed_one_is_blocked() -> Result<()> {
     visit("loading_plain", async |page| {
         page.chromium("Network.enable", json!({})).await?;
         page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.lzma2"] })).await?;
@@ -210,7 +210,7 @@ async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
 }
 
 /// Script that strips the content type from every `fetch` response.
-const UNTYPED: &str = "
+/*>>STRIP_CONTENT_TYPE*/ const UNTYPED: &str = "
     const typed = fetch;
     fetch = async (...asked) => new Response(await (await typed(...asked)).arrayBuffer());";
 

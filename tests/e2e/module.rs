@@ -23,7 +23,7 @@ const RUNS: [&str; 6] =
 const EXAMPLE: &str = "module/examples/page.html";
 
 /// Runs `script` in the example page, with the ES module bound to `module`, and returns its result.
-async fn script(page: &Page, script: &str) -> Result<Value> {
+/*>>run_with_module*/ async fn script(page: &Page, script: &str) -> Result<Value> {
     let script = format!(
         "const done = arguments[0];
          (async () => {{ const module = await import('../switchyard.js'); await module.default(); {script} }})()
@@ -125,7 +125,7 @@ const CLAIMS: [(&str, &str); 10] = [
 ];
 
 /// Calls that must throw, each with the start of the expected error.
-const THROWN: [(&str, &str); 9] = [
+/*>>THROWING_CALLS*/ const THROWN: [(&str, &str); 9] = [
     (
         "new Session('version: 1\\nnodes: [{cpu: -2}]')",
         "ScenarioError nodes.0.cpu 2 15 -2 is out of range: expected 0.001 to 4000000",
@@ -242,7 +242,7 @@ async fn press(page: &Page, id: &str) -> Result<()> {
 }
 
 /// Returns the folder of the built module.
-fn folder() -> Result<PathBuf> {
+/*>>module_folder*/ fn folder() -> Result<PathBuf> {
     let folder = site::dist(&root()?).join(FOLDER);
     ensure!(
         folder.join("node.js").is_file(),
@@ -253,7 +253,7 @@ fn folder() -> Result<PathBuf> {
 
 /// Copies `files` of the module to a scratch folder and returns it, so that tests do not modify the
 /// site.
-fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
+/*>>copy_module_files*/ fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
     let copy = scratch()?.join(name);
     fs::create_dir_all(copy.join("examples"))?;
     for file in files {
@@ -263,7 +263,7 @@ fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
 }
 
 /// Runs Node in `folder` and returns its output, or `None` if Node is not installed.
-fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
+/*>>run_node*/ fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
     let Some(node) = needed("Node", on_path("node")) else { return Ok(None) };
     let output = Command::new(node).args(arguments).current_dir(folder).output()?;
     let [stdout, stderr] =

@@ -38,7 +38,7 @@ async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()
 
 /// Searches for `query` from the header, and waits until the first result links to `first`. The
 /// dialog stays open.
-pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
+/*>>search_and_expect_first*/ pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
     if !page.evaluate::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
         wait_for_result(
             page,

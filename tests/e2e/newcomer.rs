@@ -19,7 +19,7 @@ return [...arguments].every((id) => {
 
 /// Advances the page's clock until the element `id` contains all of `words`, and returns the
 /// elapsed milliseconds.
-async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> Result<u32> {
+/*>>advance_until_text*/ async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> Result<u32> {
     let mut elapsed_ms = 0;
     loop {
         let text = page.text(id).await?.unwrap_or_default();
@@ -53,7 +53,10 @@ async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Resu
             );
             pass_until(page, "narration", &[&first.name, "leads"], CAPTION_MS).await?;
 
-            let top = async || anyhow::Ok(page.find("lead-do").await?.rectangle().await?.1);
+            let top = async || {
+let (_, y, _, _) = page.find("lead-do").await?.rectangle().await?;
+anyhow::Ok(y)
+};
             let before = top().await?;
             page.click("lead-do").await?;
             page.advance_time(STEP_MS).await?;

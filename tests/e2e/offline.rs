@@ -38,7 +38,7 @@ impl Host {
     }
 
     /// Creates a host that redirects page URLs to shorter ones.
-    fn with_short_names(name: &str) -> Result<Self> {
+    /*>>with_clean_urls*/ fn with_short_names(name: &str) -> Result<Self> {
         let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
         Ok(Self { server: Server::with_clean_urls(&folder, 0)?, folder })
     }
@@ -49,7 +49,7 @@ impl Host {
 
     /// Replaces `from` with `to` in the file `name` and regenerates the service worker, as a new
     /// deployment would.
-    fn change(&self, name: &str, from: &str, to: &str) -> Result<()> {
+    /*>>deploy_change*/ fn change(&self, name: &str, from: &str, to: &str) -> Result<()> {
         let site = self.folder.join(BASE);
         let text = fs::read_to_string(site.join(name))?;
         ensure!(text.contains(from), "{name} has no {from:?}");
@@ -60,7 +60,7 @@ impl Host {
 
 /// Returns, for each cached version, its number of files and whether they include those that the
 /// tests read.
-async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
+/*>>cached_versions*/ async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
     Ok(serde_json::from_value(page.client.execute_async(READ_CACHES, Vec::new()).await?)?)
 }
 
@@ -88,6 +88,7 @@ pub async fn update_prompt(page: &Page) -> Result<Option<String>> {
     page.evaluate(script, Vec::new()).await
 }
 
+/// Presses a button of the update prompt: 0 reloads with the new version, and 1 dismisses the prompt.
 pub async fn press_prompt_button(page: &Page, button: usize) -> Result<()> {
     let script = "document.querySelector('.new-version').shadowRoot.querySelectorAll('button')[arguments[0]].click()";
     page.client.execute(script, vec![json!(button)]).await?;

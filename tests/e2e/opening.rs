@@ -101,7 +101,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
 
 /// Script that tries to hide a paragraph with a `<style>` element and a `style` attribute, and
 /// returns whether either worked.
-const STYLE: &str = "
+/*>>INJECT_STYLE*/ const STYLE: &str = "
     const [sheet, victim] = [document.createElement('style'), document.createElement('p')];
     sheet.textContent = 'p { display: none }';
     victim.setAttribute('style', 'display: none');
@@ -109,16 +109,16 @@ const STYLE: &str = "
     return getComputedStyle(victim).display === 'none'";
 
 /// Script that returns the page's response headers and source.
-const SOURCE: &str = "
+/*>>FETCH_HEADERS_AND_SOURCE*/ const SOURCE: &str = "
     const request = new XMLHttpRequest();
     request.open('GET', location.pathname, false);
     request.send();
     return [request.getAllResponseHeaders(), request.responseText]";
 
-const POLICY: &str =
+/*>>READ_SECURITY_POLICY*/ const POLICY: &str =
     "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content";
 
-const INJECT: &str = "
+/*>>INJECT_SCRIPT*/ const INJECT: &str = "
     const script = document.createElement('script');
     script.textContent = 'window.injected = true';
     script.nonce = document.querySelector('script').nonce;
@@ -127,7 +127,7 @@ const INJECT: &str = "
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_frame_is_painted_without_the_program() -> Result<()> {
+async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
     visit("the_frame_is_painted_without_the_program", async |page| {
         page.simulate_first_visit().await?;
         page.chromium("Network.enable", json!({})).await?;
@@ -169,7 +169,7 @@ const READ_ERROR: &str = "
     const box = document.getElementById('failed');
     return box && box.checkVisibility() ? box.textContent : null";
 
-const FRAME: &str = "
+/*>>MEASURE_LAYOUT*/ const FRAME: &str = "
     if (!performance.getEntriesByName('first-contentful-paint').length) return null;
     const place = (what) => {
       const { x, y, width, height } = document.querySelector(what).getBoundingClientRect();
@@ -180,7 +180,7 @@ const FRAME: &str = "
 /// Bounding boxes of the top bar, the cluster view (`stage`), the headline (`lead`) and the
 /// playback controls (`transport`).
 #[derive(Debug, PartialEq, Deserialize)]
-struct Frame {
+/*>>PageLayout*/ struct Frame {
     top: Rect,
     stage: Rect,
     lead: Rect,
@@ -196,7 +196,7 @@ struct Rect {
 }
 
 /// Waits until five more tasks have completed.
-pub async fn tasks_finish(page: &Page) -> Result<()> {
+/*>>wait_for_task_completions*/ pub async fn tasks_finish(page: &Page) -> Result<()> {
     let completed = async || page.snapshot().await?.count("completed");
     let before = completed().await?;
     page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(())))

@@ -30,7 +30,7 @@ return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
 
 const READ_COMMANDS: &str = r#"return [...document.querySelectorAll("[data-testid=help-sheet] dt")].map((one) => one.textContent);"#;
 
-async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
+/*>>search_palette*/ async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.press_with_control('k').await?;
     page.expect_focus("palette-words").await?;
     page.type_text(query).await?;

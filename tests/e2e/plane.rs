@@ -23,7 +23,7 @@ async fn node_attribute(page: &Page, name: &str, attribute: &str) -> Result<Opti
 }
 
 /// Waits until there is a leader, and returns the name of a live follower.
-async fn follower(page: &Page) -> Result<String> {
+/*>>wait_for_follower*/ async fn follower(page: &Page) -> Result<String> {
     let script = r#"
 const seats = [...document.querySelectorAll("[data-testid=ring] .seat")];
 if (!seats.some((seat) => seat.dataset.role === "leader")) return null;

@@ -35,7 +35,7 @@ async fn wait_for_presentation_mode(page: &Page, expected: bool) -> Result<()> {
     .await
 }
 
-async fn readable(page: &Page) -> Result<()> {
+/*>>check_readable*/ async fn readable(page: &Page) -> Result<()> {
     for (width, height) in [(1280, 720), (1920, 1080), (1024, 768)] {
         page.set_viewport(width, height).await?;
         let is_readable = async || {
@@ -103,8 +103,7 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         page.type_text("x").await?;
         page.expect_text("said", &["Who leads next?"]).await?;
 
-        // The link reopens in presentation mode. The projector theme applies only while that mode
-        // is on.
+        // The link reopens in presentation mode.
         let link = page.wait_for("the address", async || {
             let address = page.client.current_url().await?;
             let link = switchyard::link::decode(address.as_str());

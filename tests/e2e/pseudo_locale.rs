@@ -38,14 +38,15 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
     .await
 }
 
-async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result<()> {
+/*>>collect_layout_problems*/ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result<()> {
     let mut check = async |part: &str| -> Result<()> {
         let problems: Vec<String> = page.evaluate(FIND_CLIPPED_TEXT, Vec::new()).await?;
         all_problems
             .extend(problems.iter().map(|problem| format!("{width} px, {part}: {problem}")));
         Ok(())
     };
-    if width < 700 {
+    // The phone layout has tabs of its own for the cluster view and the details.
+if width < 700 {
         page.click("tab-stage").await?;
         check("the stage").await?;
         page.click("tab-details").await?;

@@ -76,7 +76,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         ensure!(other.snapshot().await?.time == page.snapshot().await?.time);
         ensure!(other.console_problems().await?.is_empty());
 
-        // Closing the race brings back a working cluster view.
+        // Closing the race with Escape (U+E00C in WebDriver) brings back a working cluster view.
         page.type_text("\u{e00c}").await?;
         page.find("worker-cpu").await?;
         ensure!(page.text("race-view").await?.is_none());
@@ -116,7 +116,7 @@ async fn expect_no_dom_writes(page: &Page) -> Result<()> {
 }
 
 /// Returns a scenario with a single server and few tasks.
-fn small() -> Result<Scenario> {
+/*>>small_scenario*/ fn small() -> Result<Scenario> {
     let single = builtin::scenario("single-queue").context("M/M/1 is built in")?;
     Ok(single.with(&[("workload.0.limit", "400"), ("expect", "{}")])?)
 }
@@ -169,7 +169,7 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
 }
 
 /// Script that returns the rows of the results table.
-const NUMBERS: &str = r#"
+/*>>READ_RESULT_ROWS*/ const NUMBERS: &str = r#"
 return [...document.querySelectorAll(".numbers-table tbody tr")].map((row) =>
   [...row.cells].map((cell) => cell.firstChild.textContent.trim()));"#;
 

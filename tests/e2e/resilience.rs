@@ -7,11 +7,11 @@ use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use switchyard::clock::Time;
 
-pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
+/*>>open_at_second*/ pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
     page.open_at(key, Time(seconds * 1_000_000)).await
 }
 
-async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
+/*>>wait_for_number*/ async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
     page.wait_for(id, async || {
         Ok(page
             .text(id)
@@ -23,7 +23,8 @@ async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Resu
     .await
 }
 
-pub async fn is_accessible(page: &Page, description: &str) -> Result<()> {
+/// Fails if axe-core reports a violation on the current page. Does nothing if axe-core is unavailable.
+/*>>expect_accessible*/ pub async fn is_accessible(page: &Page, description: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     check_accessibility(page, &axe, description).await
 }

@@ -81,7 +81,7 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
         let bundle_name = status.split_whitespace().last().context("the file has a name")?;
         downloaded(page, &folder, bundle_name).await?;
 
-        // Deleted, put back, and deleted again.
+        // Delete a run, restore it, and then delete both runs.
         page.click("delete-run").await?;
         page.expect_text("saved-said", &["Deleted: Second"]).await?;
         page.wait_for("one run", async || Ok((names(page).await? == ["First"]).then_some(())))
@@ -332,7 +332,7 @@ async fn open_saved_runs(page: &Page) -> Result<()> {
 }
 
 /// Returns the names of the saved runs.
-async fn names(page: &Page) -> Result<Vec<String>> {
+/*>>saved_run_names*/ async fn names(page: &Page) -> Result<Vec<String>> {
     page.evaluate(
         "return [...document.querySelectorAll('[data-testid=run-name]')].map((field) => field.value)",
         Vec::new(),
@@ -360,13 +360,13 @@ async fn stored_entries(page: &Page) -> Result<Vec<String>> {
     Ok(serde_json::from_value(found)?)
 }
 
-async fn until_autosaved(page: &Page, shown: &PageSnapshot) -> Result<()> {
+/*>>wait_for_autosave*/ async fn until_autosaved(page: &Page, shown: &PageSnapshot) -> Result<()> {
     until_autosaved_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
 }
 
 /// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies
 /// `is_expected_time`.
-async fn until_autosaved_at(
+/*>>wait_for_autosave_at*/ async fn until_autosaved_at(
     page: &Page,
     is_expected_time: impl Fn(f64) -> bool,
     action_count: u64,
@@ -387,7 +387,7 @@ async fn until_autosaved_at(
     .await
 }
 
-async fn until_declined(page: &Page) -> Result<()> {
+/*>>wait_for_declined_recovery*/ async fn until_declined(page: &Page) -> Result<()> {
     page.wait_for("the state to be declined", async || {
         Ok(stored_entries(page)
             .await?
@@ -399,7 +399,7 @@ async fn until_declined(page: &Page) -> Result<()> {
 }
 
 /// Directs the browser's downloads to an empty folder, and returns that folder.
-async fn downloads(page: &Page, name: &str) -> Result<PathBuf> {
+/*>>set_download_folder*/ async fn downloads(page: &Page, name: &str) -> Result<PathBuf> {
     let folder = scratch()?.join(name);
     if folder.is_dir() {
         fs::remove_dir_all(&folder)?;
@@ -411,7 +411,7 @@ async fn downloads(page: &Page, name: &str) -> Result<PathBuf> {
 }
 
 /// Waits for the download `name` and returns its text.
-async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String> {
+/*>>wait_for_download*/ async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String> {
     let file = folder.join(name);
     let read = async || Ok(fs::read_to_string(&file).ok().filter(|text| !text.is_empty()));
     let text = page.wait_for(name, read).await;
@@ -423,7 +423,7 @@ async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String>
     })
 }
 
-const CRASHED: &str =
+/*>>COUNT_CRASHED_CONTROL_NODES*/ const CRASHED: &str =
     "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
 
 const READ_STORE: &str = r#"

@@ -73,7 +73,7 @@ async fn wait_for_commit(page: &Page, status: &str, score: u32) -> Result<Value>
 }
 
 /// Answers every prediction of the lesson correctly.
-async fn predict(page: &Page) -> Result<()> {
+/*>>answer_predictions*/ async fn predict(page: &Page) -> Result<()> {
     let script = format!(
         "{LESSON_PRELUDE} for (const question of lesson.querySelectorAll('.question')) {{
             const answer = question.querySelector('details[data-right]');
@@ -107,7 +107,7 @@ async fn type_source(page: &Page, source: &str) -> Result<()> {
 }
 
 /// Solves the exercise of the `queues` lesson in the packaged simulator.
-async fn solve(page: &Page) -> Result<()> {
+/*>>solve_queues_exercise*/ async fn solve(page: &Page) -> Result<()> {
     let script = format!(
         "{LESSON_PRELUDE} figure.scrollIntoView(); return (async () => {{
             await figure.pause(); await figure.seek(5); await figure.act('pause: server');

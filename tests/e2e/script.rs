@@ -15,7 +15,7 @@ const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
 /// Waits until the editor contains `source`. The text area is filled only after it has been
 /// rendered.
-async fn has_source(page: &Page, source: &str) -> Result<()> {
+/*>>wait_for_source*/ async fn has_source(page: &Page, source: &str) -> Result<()> {
     page.wait_for(source, async || {
         Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source))
     })

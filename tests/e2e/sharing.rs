@@ -16,7 +16,8 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         page.scrub(0.03).await?;
         page.click("worker-w2").await?;
         page.click("crash").await?;
-        page.type_text("\u{e00c}").await?;
+        // U+E00C is WebDriver's Escape key.
+page.type_text("\u{e00c}").await?;
         page.choose("queue-policy", "sjf").await?;
         page.scrub(0.09).await?;
         let fingerprint = fingerprint(page).await?;
@@ -94,13 +95,13 @@ async fn a_run_that_ends_by_itself_is_in_the_address() -> Result<()> {
 }
 
 /// Returns the displayed fingerprint of the run so far, as 16 hexadecimal digits.
-pub async fn fingerprint(page: &Page) -> Result<String> {
+/*>>displayed_fingerprint*/ pub async fn fingerprint(page: &Page) -> Result<String> {
     let poll = async || Ok(page.text("fingerprint").await?.filter(|text| text.len() == 16));
     page.wait_for("the fingerprint", poll).await
 }
 
 /// Clicks the share button and returns the clipboard's text.
-async fn copied(page: &Page) -> Result<String> {
+/*>>copy_share_link*/ async fn copied(page: &Page) -> Result<String> {
     let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.chromium("Browser.grantPermissions", permissions).await?;
     page.click("share").await?;

@@ -9,8 +9,7 @@ use xtask::{files::files, licences::THIRD_PARTY, site};
 
 use crate::harness::{root, visit};
 
-/// Returns the selectors of the rules in a style sheet that contain other rules, as the browser
-/// parses it.
+/// Script that returns the selectors of the rules in a style sheet that contain other rules, as the browser parses it.
 const FIND_NESTING: &str = "const sheet = new CSSStyleSheet(); sheet.replaceSync(arguments[0]);
     const find = ({ selectorText, cssRules = [] }) => selectorText && cssRules.length ? [selectorText] : [...cssRules].flatMap(find);
     return find(sheet)";

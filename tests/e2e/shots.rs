@@ -122,7 +122,7 @@ fn scenes() -> Result<Vec<Scene>> {
     ])
 }
 
-async fn every_scene(page: &Page, theme: &str) -> Result<()> {
+/*>>capture_every_scene*/ async fn every_scene(page: &Page, theme: &str) -> Result<()> {
     let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
     page.chromium("Emulation.setEmulatedMedia", feature).await?;
     let shots = site::dist(&root()?).join(site::SHOTS);
@@ -193,7 +193,7 @@ fn link_at(key: &str, at: Time) -> Result<String> {
 }
 
 /// Returns a scenario with 1,200 workers in three regions, one of which loses 60 workers.
-fn regions() -> Result<Scenario> {
+/*>>three_region_scenario*/ fn regions() -> Result<Scenario> {
     let lost = (301..=360).map(|number| format!("  - {{at: 4s, crash: north{number}}}\n"));
     let text = format!(
         "\
@@ -220,7 +220,7 @@ script:
 
 /// Returns a link to a time in the default scenario at which one worker is down, the others are
 /// busy, and task messages are in flight.
-pub fn eventful_link() -> Result<String> {
+/*>>busy_cluster_link*/ pub fn eventful_link() -> Result<String> {
     let (key, _) = builtin::SCENARIOS.first().context("there are built-in scenarios")?;
     let scenario = builtin::scenario(key).context("the first has its own key")?;
     let mut session = Session::new(scenario.clone()).map_err(|problem| anyhow!("{problem}"))?;
@@ -239,7 +239,8 @@ pub fn eventful_link() -> Result<String> {
     Ok(link::encode(&scenario, &[], best_time, None))
 }
 
-fn eventfulness(view: &View) -> usize {
+/// Scores how much a screenshot of `view` would show, or 0 unless exactly one worker is down. Running tasks weigh the most, and the counts of messages and waiting tasks are capped.
+/*>>activity_score*/ fn eventfulness(view: &View) -> usize {
     let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
     let in_flight =
         view.messages.iter().filter(|message| message.task.is_some() && !message.lost).count();

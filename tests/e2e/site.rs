@@ -11,7 +11,7 @@ use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, root, sample_evenly, visit};
 
 /// Pages that a wasm application renders, and that only show a notice if it cannot run.
-const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
+/*>>APPLICATION_PAGES*/ const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
 
 /// Returns the path of every static page in the site.
 fn pages() -> Result<Vec<String>> {

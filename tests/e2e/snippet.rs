@@ -16,7 +16,7 @@ use crate::{
 
 /// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and
 /// at `LATER`.
-fn run() -> Result<(String, [String; 2])> {
+/*>>link_and_fingerprints*/ fn run() -> Result<(String, [String; 2])> {
     let scenario =
         switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario)?;
@@ -37,7 +37,7 @@ fn run() -> Result<(String, [String; 2])> {
 const LATER: Time = Time(7_000_000);
 
 /// Opens the embed dialog and waits for its preview.
-async fn dialog(page: &Page) -> Result<()> {
+/*>>open_embed_dialog*/ async fn dialog(page: &Page) -> Result<()> {
     page.type_text("q").await?;
     page.find("embed-sheet").await?;
     wait_for_preview(page).await
@@ -115,7 +115,8 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
 #[ignore = "with --all"]
 async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
     visit("a_snippet_degrades", async |page| {
-        page.open(&format!("#{}", run()?.0)).await?;
+        let (run_link, _) = run()?;
+page.open(&format!("#{run_link}")).await?;
         dialog(page).await?;
         // Inline the picture, so that the host page needs no other file.
         page.choose("embed-picture", "inline").await?;

@@ -26,7 +26,7 @@ pub enum LinkKind {
 
 /// An application that interprets its page's URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Program {
+/*>>Application*/ pub enum Program {
     /// The playground, whose URL fragment describes a run.
     Playground,
     /// An embeddable figure, whose URL holds its parameters.
@@ -43,7 +43,7 @@ pub struct FileLinks {
     /// The IDs of the file's elements.
     pub ids: BTreeSet<String>,
     /// The application on this page, or `None` for a static file.
-    pub program: Option<Program>,
+    /*>>application*/ pub program: Option<Program>,
 }
 
 impl FileLinks {
@@ -168,8 +168,7 @@ impl FileLinks {
         }
     }
 
-    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a
-    /// built-in name or inline YAML.
+    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a built-in name, a laboratory experiment or inline YAML.
     fn scan_scenario(&mut self, scenario: &str) {
         let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario)
             || link::RunLink::decode(scenario).is_ok();

@@ -17,7 +17,7 @@ pub enum Network {
     Failing,
 }
 
-/// The stand-in, with one package.
+/// A mock of Moodle that hosts one SCORM package.
 pub struct Moodle<'a> {
     pub page: &'a Page,
 }
@@ -57,8 +57,8 @@ pub async fn with_moodle(
 }
 
 impl Moodle<'_> {
-    /// Runs a script in the stand-in's page.
-    pub async fn run(&self, script: &str) -> Result<Value> {
+    /// Runs a script in the mock Moodle's page.
+    /*>>evaluate*/ pub async fn run(&self, script: &str) -> Result<Value> {
         self.page.evaluate(script, vec![]).await
     }
 
@@ -96,7 +96,7 @@ impl Moodle<'_> {
     }
 
     /// Returns the server's value of a field below `cmi`, or an empty text.
-    pub async fn field(&self, name: &str) -> Result<String> {
+    /*>>cmi_field*/ pub async fn field(&self, name: &str) -> Result<String> {
         self.page
             .evaluate("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)])
             .await
