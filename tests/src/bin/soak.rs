@@ -16,11 +16,10 @@ soak storm SEED [PROTOCOL]         its storm
 soak liveness SEED [PROTOCOL]      its scenario with drawn parameters, without the faults that a failure does not need
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
-/// A soak suite that picks its protocol at random: its name, a function that runs seeds, and a
-/// function that returns a seed's scenario.
-type Suite = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
+/// A soak suite that is not tied to one protocol: its name, a function that runs seeds, and a function that returns a seed's scenario.
+type Suite = (&'static str, fn(Range<u64>, OnSeedDone) -> Report, fn(u64) -> Scenario);
 
-const SUITES: [Mixed; 3] = [
+const SUITES: [Suite; 3] = [
     (laws::NAME, |seeds, on_seed_done| laws::run_all(seeds, on_seed_done), laws::scenario),
     (
         resilience::NAME,
@@ -34,7 +33,7 @@ const SUITES: [Mixed; 3] = [
     ),
 ];
 
-/// The number of seeds from which every tracked kind of event must have occurred.
+/// The smallest number of seeds at which a missed coverage goal fails the run.
 const SEEDS_FOR_FULL_COVERAGE: u64 = 2_000;
 
 fn main() -> ExitCode {
@@ -52,17 +51,17 @@ fn main() -> ExitCode {
             trial.protocol == name || trial.mistake.is_some_and(|(key, _)| key == name)
         })
     });
-    let suite = MIXED.iter().find(|suite| name.is_some_and(|name| name == suite.0));
+    let suite = SUITES.iter().find(|(suite_name, ..)| name.is_some_and(|name| name == *suite_name));
     match (command, &numbers[..], trials.first(), suite) {
         ("", &[first, count], _, Some((name, run, _))) => {
-            let passed = watched(name, count, &|on_seed_done| {
+            let passed = run_with_progress(name, count, &|on_seed_done| {
                 run(first..first.saturating_add(count), on_seed_done)
             });
             return ExitCode::from(u8::from(!passed));
         }
         ("show", &[seed], _, Some((.., scenario))) => print!("{}", scenario(seed).to_yaml()),
         ("" | "mistakes", &[first, count], Some(_), _) => {
-            let run = if command.is_empty() { soak } else { hunt };
+            let run = if command.is_empty() { soak } else { find_violation };
             let failed = trials
                 .iter()
                 .filter(|trial| !run(**trial, first..first.saturating_add(count)))
@@ -84,7 +83,7 @@ fn main() -> ExitCode {
 }
 
 fn soak(trial: Trial, seeds: Range<u64>) -> bool {
-    watched(trial.protocol, seeds.end - seeds.start, &|on_seed_done| {
+    run_with_progress(trial.protocol, seeds.end - seeds.start, &|on_seed_done| {
         trial.run_all(seeds.clone(), on_seed_done)
     })
 }
@@ -92,24 +91,24 @@ fn soak(trial: Trial, seeds: Range<u64>) -> bool {
 /// A callback that is invoked after each seed.
 type OnSeedDone<'a> = &'a (dyn Fn() + Sync);
 
-fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
+fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(OnSeedDone) -> Report) -> bool {
     let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
     let bar = ProgressBar::new(count)
         .with_style(style.expect("the template is sound"))
         .with_message(name);
     let report = run(&|| bar.inc(1));
     bar.finish_and_clear();
-    for (event, count) in &report.happened {
+    for (event, count) in &report.coverage {
         println!("{count:>9} seeds had {event}");
     }
-    report.bad.iter().for_each(|failure| println!("{failure}"));
-    let passed = count - report.bad.len() as u64;
+    report.failures.iter().for_each(|failure| println!("{failure}"));
+    let passed = count - report.failures.len() as u64;
     println!("{name}: {passed} of {count} seeds kept every promise and finished every task");
-    report.bad.is_empty() && (report.never().is_empty() || count < SEEDS_FOR_FULL_COVERAGE)
+    report.failures.is_empty() && (report.missed_goals().is_empty() || count < SEEDS_FOR_FULL_COVERAGE)
 }
 
 fn find_violation(trial: Trial, seeds: Range<u64>) -> bool {
-    let found = trial.hunt(seeds);
+    let found = trial.find_violating_seed(seeds);
     let outcome = found.map_or_else(
         || "not found".to_owned(),
         |(seed, violation)| format!("seed {seed} breaks {violation:?}"),
