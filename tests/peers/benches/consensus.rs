@@ -15,7 +15,7 @@ use std::hint::black_box;
 use std::mem::forget;
 use std::time::Duration;
 use switchyard_consensus::{multi_paxos, paxos, primary_backup, raft, vr, zab};
-use switchyard_peers::{Cluster, Omni, Ours, Tikv, commit};
+use switchyard_peers::{Cluster, OmniPaxosCluster, SwitchyardCluster, TikvCluster, commit};
 
 type Group<'a> = BenchmarkGroup<'a, CpuTime>;
 
@@ -54,7 +54,7 @@ impl Measurement for CpuTime {
     }
 }
 
-fn committing<C: Cluster>(group: &mut Group, name: &str, replicas: usize, batch: u64) {
+fn bench_commits<C: Cluster>(group: &mut Group, name: &str, replicas: usize, batch: u64) {
     let id = BenchmarkId::new(name, format!("{replicas} replicas, batch {batch}"));
     group.bench_function(id, |bencher| {
         let run = |mut cluster: C| {
@@ -65,7 +65,7 @@ fn committing<C: Cluster>(group: &mut Group, name: &str, replicas: usize, batch:
     });
 }
 
-fn electing<C: Cluster>(group: &mut Group, name: &str, replicas: usize) {
+fn bench_elections<C: Cluster>(group: &mut Group, name: &str, replicas: usize) {
     group.bench_function(BenchmarkId::new(name, format!("{replicas} replicas")), |bencher| {
         let run = |mut cluster: C| {
             for election in 1..=ELECTIONS as usize {
@@ -97,41 +97,41 @@ fn bench_all(c: &mut Criterion<CpuTime>) {
     let mut group = c.benchmark_group("commit");
     group.throughput(Throughput::Elements(ENTRIES));
     for (replicas, batch) in [(3, 1), (5, 1), (3, 16), (5, 16), (3, 256), (5, 256)] {
-        committing::<Ours<primary_backup::PrimaryBackup<_, _>>>(
+        bench_commits::<SwitchyardCluster<primary_backup::PrimaryBackup<_, _>>>(
             &mut group,
             "primary_backup",
             replicas,
             batch,
         );
-        committing::<Ours<vr::Vr<_, _>>>(&mut group, "vr", replicas, batch);
-        committing::<Ours<zab::Zab<_, _>>>(&mut group, "zab", replicas, batch);
-        committing::<Ours<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas, batch);
-        committing::<Ours<multi_paxos::MultiPaxos<_, _>>>(
+        bench_commits::<SwitchyardCluster<vr::Vr<_, _>>>(&mut group, "vr", replicas, batch);
+        bench_commits::<SwitchyardCluster<zab::Zab<_, _>>>(&mut group, "zab", replicas, batch);
+        bench_commits::<SwitchyardCluster<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas, batch);
+        bench_commits::<SwitchyardCluster<multi_paxos::MultiPaxos<_, _>>>(
             &mut group,
             "multi_paxos",
             replicas,
             batch,
         );
-        committing::<Ours<raft::Raft<_, _>>>(&mut group, "raft", replicas, batch);
-        committing::<Omni>(&mut group, "omnipaxos", replicas, batch);
-        committing::<Tikv>(&mut group, "tikv", replicas, batch);
+        bench_commits::<SwitchyardCluster<raft::Raft<_, _>>>(&mut group, "raft", replicas, batch);
+        bench_commits::<OmniPaxosCluster>(&mut group, "omnipaxos", replicas, batch);
+        bench_commits::<TikvCluster>(&mut group, "tikv", replicas, batch);
     }
     group.finish();
     let mut group = c.benchmark_group("elect");
     group.throughput(Throughput::Elements(ELECTIONS));
     for replicas in [3, 5] {
-        electing::<Ours<primary_backup::PrimaryBackup<_, _>>>(
+        bench_elections::<SwitchyardCluster<primary_backup::PrimaryBackup<_, _>>>(
             &mut group,
             "primary_backup",
             replicas,
         );
-        electing::<Ours<vr::Vr<_, _>>>(&mut group, "vr", replicas);
-        electing::<Ours<zab::Zab<_, _>>>(&mut group, "zab", replicas);
-        electing::<Ours<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas);
-        electing::<Ours<multi_paxos::MultiPaxos<_, _>>>(&mut group, "multi_paxos", replicas);
-        electing::<Ours<raft::Raft<_, _>>>(&mut group, "raft", replicas);
-        electing::<Omni>(&mut group, "omnipaxos", replicas);
-        electing::<Tikv>(&mut group, "tikv", replicas);
+        bench_elections::<SwitchyardCluster<vr::Vr<_, _>>>(&mut group, "vr", replicas);
+        bench_elections::<SwitchyardCluster<zab::Zab<_, _>>>(&mut group, "zab", replicas);
+        bench_elections::<SwitchyardCluster<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas);
+        bench_elections::<SwitchyardCluster<multi_paxos::MultiPaxos<_, _>>>(&mut group, "multi_paxos", replicas);
+        bench_elections::<SwitchyardCluster<raft::Raft<_, _>>>(&mut group, "raft", replicas);
+        bench_elections::<OmniPaxosCluster>(&mut group, "omnipaxos", replicas);
+        bench_elections::<TikvCluster>(&mut group, "tikv", replicas);
     }
 }
 

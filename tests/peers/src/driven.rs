@@ -1,21 +1,21 @@
 //! Configures each Switchyard protocol and elects its leader without a clock.
 
-use crate::{Command, Ours};
+use crate::{Command, SwitchyardCluster};
 use switchyard_consensus::{
     Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab,
 };
 
-/// A protocol that [`Ours`] can drive.
-pub trait Driven: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
+/// A protocol that [`SwitchyardCluster`] can drive.
+pub trait DrivableProtocol: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
     /// Number of auxiliary nodes that the protocol needs in addition to the replicas with a log.
-    const SERVICES: usize = 0;
+    const AUXILIARY_NODES: usize = 0;
 
     /// Returns the protocol's parameters, with snapshots disabled.
     fn params(replicas: usize) -> Self::Params;
 
     /// Makes `replica`, which must be the next in rotation, the leader.
-    fn elect(cluster: &mut Ours<Self>, replica: usize) {
-        cluster.settle(replica, |node, out| node.on_request(Request::Campaign, out));
+    fn elect(cluster: &mut SwitchyardCluster<Self>, replica: usize) {
+        cluster.run_until_quiet(replica, |node, out| node.on_request(Request::Campaign, out));
     }
 }
 
@@ -23,7 +23,7 @@ fn common() -> Common {
     Common { snapshot_entries: 0, ..Common::default() }
 }
 
-impl Driven for raft::Raft<Command, ()> {
+impl DrivableProtocol for raft::Raft<Command, ()> {
     fn params(_: usize) -> raft::Params {
         raft::Params {
             snapshot_entries: 0,
@@ -34,32 +34,32 @@ impl Driven for raft::Raft<Command, ()> {
     }
 }
 
-impl Driven for paxos::Paxos<Command, ()> {
+impl DrivableProtocol for paxos::Paxos<Command, ()> {
     fn params(_: usize) -> paxos::Params {
         paxos::Params { common: common(), ..Default::default() }
     }
 }
 
-impl Driven for multi_paxos::MultiPaxos<Command, ()> {
+impl DrivableProtocol for multi_paxos::MultiPaxos<Command, ()> {
     fn params(_: usize) -> multi_paxos::Params {
         multi_paxos::Params { common: common(), ..Default::default() }
     }
 }
 
-impl Driven for zab::Zab<Command, ()> {
+impl DrivableProtocol for zab::Zab<Command, ()> {
     fn params(_: usize) -> zab::Params {
         zab::Params { common: common(), ..Default::default() }
     }
 }
 
-impl Driven for vr::Vr<Command, ()> {
+impl DrivableProtocol for vr::Vr<Command, ()> {
     fn params(_: usize) -> vr::Params {
         vr::Params { common: common(), ..Default::default() }
     }
 }
 
-impl Driven for primary_backup::PrimaryBackup<Command, ()> {
-    const SERVICES: usize = 1;
+impl DrivableProtocol for primary_backup::PrimaryBackup<Command, ()> {
+    const AUXILIARY_NODES: usize = 1;
 
     fn params(replicas: usize) -> primary_backup::Params {
         primary_backup::Params {
@@ -71,11 +71,11 @@ impl Driven for primary_backup::PrimaryBackup<Command, ()> {
 
     /// Expires the lease while the view service hears only from `replica`. That replica takes over
     /// alone, and the next view adds the others as backups.
-    fn elect(cluster: &mut Ours<Self>, replica: usize) {
+    fn elect(cluster: &mut SwitchyardCluster<Self>, replica: usize) {
         use primary_backup::Timer::{Lease, Ping, Silent, Tick};
         let service = cluster.size() - 1;
         let others = || (0..service).filter(|other| *other != replica);
-        let mut fire = |node, timer| cluster.settle(node, |node, out| node.on_timer(timer, out));
+        let mut fire = |node, timer| cluster.run_until_quiet(node, |node, out| node.on_timer(timer, out));
         others()
             .for_each(|other| fire(service, Silent(switchyard_base::ids::ReplicaId(other as u8))));
         fire(service, Lease);
@@ -93,8 +93,8 @@ mod tests {
     use super::*;
     use crate::{Cluster as _, commit};
 
-    fn commits_under_each_leader<P: Driven>() {
-        let mut cluster = Ours::<P>::new(3, 16);
+    fn commits_under_each_leader<P: DrivableProtocol>() {
+        let mut cluster = SwitchyardCluster::<P>::new(3, 16);
         for (leader, batch) in [(1, 1), (2, 16), (0, 256)] {
             cluster.elect(leader);
             commit(&mut cluster, 1_000, batch);

@@ -1,7 +1,7 @@
 //! Clusters of Switchyard's consensus protocols and of third-party ones behind one trait, for
 //! differential tests and benchmarks.
 //!
-//! A cluster is driven manually: nothing happens between calls, [`Cluster::hop`] delivers messages,
+//! A cluster is driven manually: nothing happens between calls, [`Cluster::deliver_round`] delivers messages,
 //! and there is no clock.
 
 #![cfg(not(target_arch = "wasm32"))]
@@ -11,10 +11,10 @@ mod omni;
 mod ours;
 mod tikv;
 
-pub use driven::Driven;
-pub use omni::Omni;
-pub use ours::Ours;
-pub use tikv::Tikv;
+pub use driven::DrivableProtocol;
+pub use omni::OmniPaxosCluster;
+pub use ours::SwitchyardCluster;
+pub use tikv::TikvCluster;
 
 /// A small command of 16 bytes.
 pub type Command = [u8; 16];
@@ -30,12 +30,12 @@ pub trait Cluster {
     /// size `batch`.
     fn new(replicas: usize, batch: u64) -> Self;
 
-    /// Proposes the commands `numbers` to the leader as one batch.
+    /// Proposes one command for each of `numbers` to the leader, as one batch.
     fn propose(&mut self, numbers: std::ops::Range<u64>);
 
-    /// Delivers all messages in flight; replies wait for the next hop. Returns whether there were
+    /// Delivers all messages in flight; replies wait for the next round. Returns whether there were
     /// any.
-    fn hop(&mut self) -> bool;
+    fn deliver_round(&mut self) -> bool;
 
     /// Returns the number of entries that the leader has committed, which can include entries added
     /// by elections.
@@ -45,14 +45,14 @@ pub trait Cluster {
     fn elect(&mut self, replica: usize);
 }
 
-/// Commits `entries` commands with pipelining: a batch is proposed after every hop, even if earlier
+/// Commits `entries` commands with pipelining: a batch is proposed after every round, even if earlier
 /// ones are still in flight.
 pub fn commit<C: Cluster>(cluster: &mut C, entries: u64, batch: u64) {
     let before = cluster.committed();
     for first in (0..entries).step_by(batch as usize) {
         cluster.propose(first..entries.min(first + batch));
-        cluster.hop();
+        cluster.deliver_round();
     }
-    while cluster.hop() {}
+    while cluster.deliver_round() {}
     assert_eq!(cluster.committed(), before + entries);
 }

@@ -15,22 +15,22 @@ impl Entry for Command {
 }
 
 /// A cluster of OmniPaxos.
-pub struct Omni {
+pub struct OmniPaxosCluster {
     replicas: Vec<OmniPaxos<Command, MemoryStorage<Command>>>,
     now: Vec<Message<Command>>,
     next: Vec<Message<Command>>,
     leader: usize,
 }
 
-impl Omni {
-    fn collect(&mut self) {
+impl OmniPaxosCluster {
+    fn collect_outgoing(&mut self) {
         for replica in &mut self.replicas {
             replica.take_outgoing_messages(&mut self.next);
         }
     }
 }
 
-impl Cluster for Omni {
+impl Cluster for OmniPaxosCluster {
     fn new(replicas: usize, batch: u64) -> Self {
         let nodes: Vec<u64> = (1..=replicas as u64).collect();
         let start = |pid: &u64| {
@@ -55,18 +55,18 @@ impl Cluster for Omni {
             let appended = self.replicas[self.leader].append(Command(command(number)));
             assert!(appended.is_ok(), "the leader takes commands");
         }
-        self.collect();
+        self.collect_outgoing();
     }
 
     /// Delivers all messages before collecting the replies, so that each replica can batch them.
-    fn hop(&mut self) -> bool {
+    fn deliver_round(&mut self) -> bool {
         std::mem::swap(&mut self.now, &mut self.next);
         let had_messages = !self.now.is_empty();
         for message in self.now.drain(..) {
             let to = message.get_receiver() as usize - 1;
             self.replicas[to].handle_incoming(message);
         }
-        self.collect();
+        self.collect_outgoing();
         had_messages
     }
 
@@ -77,8 +77,8 @@ impl Cluster for Omni {
     fn elect(&mut self, replica: usize) {
         self.leader = replica;
         self.replicas[replica].try_become_leader();
-        self.collect();
-        while self.hop() {}
+        self.collect_outgoing();
+        while self.deliver_round() {}
         let pid = replica as u64 + 1;
         let (leader, accepts) =
             self.replicas[replica].get_current_leader().expect("it was elected");

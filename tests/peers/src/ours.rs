@@ -1,6 +1,6 @@
 //! The `Cluster` adapter for Switchyard's consensus protocols.
 
-use crate::{Cluster, Driven, command};
+use crate::{Cluster, DrivableProtocol, command};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     Boot, Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role,
@@ -8,11 +8,11 @@ use switchyard_consensus::{
 };
 
 /// A cluster of one of our protocols.
-pub struct Ours<P: Protocol> {
+pub struct SwitchyardCluster<P: Protocol> {
     replicas: Vec<P>,
-    /// The effects to carry out in the current hop.
+    /// The effects to carry out in the current round.
     now: Effects<P>,
-    /// The effects to carry out in the next hop.
+    /// The effects to carry out in the next round.
     next: Effects<P>,
     leader: usize,
 }
@@ -27,8 +27,7 @@ struct Effects<P: Protocol> {
 
 impl<P: Protocol> Effects<P> {
     fn new() -> Self {
-        // Record only messages. The compared libraries do not write to disk, set timers or deliver
-        // committed entries either.
+        // Record only messages, because the compared libraries run without a disk or timers too.
         Self { outbox: Outbox::of_messages(), senders: Vec::new() }
     }
 
@@ -38,21 +37,21 @@ impl<P: Protocol> Effects<P> {
     }
 }
 
-impl<P: Driven> Ours<P> {
+impl<P: DrivableProtocol> SwitchyardCluster<P> {
     pub(crate) fn size(&self) -> usize {
         self.replicas.len()
     }
 
     /// Runs a handler of one replica, and delivers everything that follows from it.
-    pub(crate) fn settle(&mut self, replica: usize, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
+    pub(crate) fn run_until_quiet(&mut self, replica: usize, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
         self.next.record(replica, |out| handler(&mut self.replicas[replica], out));
-        while self.hop() {}
+        while self.deliver_round() {}
     }
 }
 
-impl<P: Driven> Cluster for Ours<P> {
+impl<P: DrivableProtocol> Cluster for SwitchyardCluster<P> {
     fn new(replicas: usize, _: u64) -> Self {
-        let nodes = replicas + P::SERVICES;
+        let nodes = replicas + P::AUXILIARY_NODES;
         let membership = Membership::of(ReplicaSet::first(nodes));
         let start = |id| {
             let boot = Boot {
@@ -82,7 +81,7 @@ impl<P: Driven> Cluster for Ours<P> {
     }
 
     /// Delivers the sent messages. Storage stays in memory, as in the compared libraries.
-    fn hop(&mut self) -> bool {
+    fn deliver_round(&mut self) -> bool {
         let Self { replicas, now, next, .. } = self;
         std::mem::swap(now, next);
         let had_messages = !now.outbox.effects().is_empty();

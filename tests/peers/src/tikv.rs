@@ -6,7 +6,7 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 
 /// A cluster of TiKV's Raft, with append batching enabled.
-pub struct Tikv {
+pub struct TikvCluster {
     replicas: Vec<RawNode<MemStorage>>,
     now: Vec<Message>,
     next: Vec<Message>,
@@ -14,8 +14,8 @@ pub struct Tikv {
     leader: usize,
 }
 
-impl Tikv {
-    fn started(replicas: usize) -> Self {
+impl TikvCluster {
+    fn without_leader(replicas: usize) -> Self {
         let voters: Vec<u64> = (1..=replicas as u64).collect();
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let start = |id: &u64| {
@@ -74,9 +74,9 @@ fn is_command(entry: &Entry) -> bool {
     entry.get_entry_type() == EntryType::EntryNormal && !entry.data.is_empty()
 }
 
-impl Cluster for Tikv {
+impl Cluster for TikvCluster {
     fn new(replicas: usize, _: u64) -> Self {
-        let mut cluster = Self::started(replicas);
+        let mut cluster = Self::without_leader(replicas);
         cluster.elect(0);
         cluster
     }
@@ -89,7 +89,7 @@ impl Cluster for Tikv {
         self.on_ready(self.leader);
     }
 
-    fn hop(&mut self) -> bool {
+    fn deliver_round(&mut self) -> bool {
         std::mem::swap(&mut self.now, &mut self.next);
         let mut now = std::mem::take(&mut self.now);
         let had_messages = !now.is_empty();
@@ -112,7 +112,7 @@ impl Cluster for Tikv {
         self.leader = replica;
         self.replicas[replica].campaign().expect("it may campaign");
         self.on_ready(replica);
-        while self.hop() {}
+        while self.deliver_round() {}
         assert!(self.replicas[replica].raft.state == StateRole::Leader, "nobody else campaigns");
     }
 }

@@ -45,13 +45,13 @@ struct ReplicaState {
 trait Cluster {
     fn act(&mut self, step: &Step);
     /// Makes the leaders send heartbeats, then delivers messages until none are left.
-    fn settle(&mut self, groups: &[u8]);
+    fn run_until_quiet(&mut self, groups: &[u8]);
     fn states(&self) -> Vec<Option<ReplicaState>>;
 }
 
 type Replica = Raft<u32, ()>;
 
-struct Ours {
+struct SwitchyardCluster {
     params: Params,
     replicas: Vec<Option<Replica>>,
     /// The persistent state of each replica, from which it restarts.
@@ -60,7 +60,7 @@ struct Ours {
     out: Outbox<Replica>,
 }
 
-impl Ours {
+impl SwitchyardCluster {
     fn new(replicas: usize, pre_vote: bool) -> Self {
         let params = Params { pre_vote, eager_commit: true, ..Params::paper() };
         let mut cluster = Self {
@@ -90,7 +90,7 @@ impl Ours {
     }
 }
 
-impl Cluster for Ours {
+impl Cluster for SwitchyardCluster {
     fn act(&mut self, step: &Step) {
         match *step {
             Step::Campaign(replica) => {
@@ -113,7 +113,7 @@ impl Cluster for Ours {
         }
     }
 
-    fn settle(&mut self, groups: &[u8]) {
+    fn run_until_quiet(&mut self, groups: &[u8]) {
         for replica in 0..self.replicas.len() {
             self.handle(replica, |raft, out| {
                 if raft.role() == Role::Leader {
@@ -148,14 +148,14 @@ impl Cluster for Ours {
     }
 }
 
-struct Tikv {
+struct TikvCluster {
     pre_vote: bool,
     replicas: Vec<Option<RawNode<MemStorage>>>,
     disks: Vec<MemStorage>,
     network: VecDeque<TikvMessage>,
 }
 
-impl Tikv {
+impl TikvCluster {
     fn new(replicas: usize, pre_vote: bool) -> Self {
         let voters: Vec<u64> = (1..=replicas as u64).collect();
         let disk =
@@ -194,7 +194,7 @@ impl Tikv {
     }
 }
 
-impl Cluster for Tikv {
+impl Cluster for TikvCluster {
     fn act(&mut self, step: &Step) {
         match *step {
             Step::Campaign(replica) => self.handle(replica, |node| drop(node.campaign())),
@@ -220,7 +220,7 @@ impl Cluster for Tikv {
         }
     }
 
-    fn settle(&mut self, groups: &[u8]) {
+    fn run_until_quiet(&mut self, groups: &[u8]) {
         for replica in 0..self.replicas.len() {
             self.handle(replica, RawNode::ping);
         }
@@ -287,17 +287,17 @@ fn compare(seed: u64, coverage: &mut Coverage) {
     let mut rng = Rng::stream(seed, "script");
     let replicas = [3, 5][rng.below(2) as usize];
     let pre_vote = rng.below(2) == 0;
-    let mut ours = Ours::new(replicas, pre_vote);
-    let mut tikv = Tikv::new(replicas, pre_vote);
+    let mut ours = SwitchyardCluster::new(replicas, pre_vote);
+    let mut tikv = TikvCluster::new(replicas, pre_vote);
     let mut groups = vec![0; replicas];
     for (number, step) in script(&mut rng, replicas, pre_vote).iter().enumerate() {
-        if let Step::Partition(into) = step {
-            groups.clone_from(into);
+        if let Step::Partition(new_groups) = step {
+            groups.clone_from(new_groups);
         }
         for cluster in [&mut ours as &mut dyn Cluster, &mut tikv] {
             cluster.act(step);
             // Run several rounds, so that messages lost in a partition are sent again.
-            (0..4).for_each(|_| cluster.settle(&groups));
+            (0..4).for_each(|_| cluster.run_until_quiet(&groups));
         }
         let ours = ours.states();
         let tikv = tikv.states();
