@@ -10,7 +10,7 @@
 use std::process::Command;
 
 /// The environment variable that is set for the test that runs under Valgrind.
-const COUNTING: &str = "SWITCHYARD_GROWTH";
+/*>>UNDER_VALGRIND_ENV*/ const COUNTING: &str = "SWITCHYARD_GROWTH";
 
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 
@@ -19,7 +19,7 @@ const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 const MAX_GROWTH_FACTOR: f64 = 2.5;
 
 /// A policy whose decisions are counted.
-pub struct Row {
+/*>>MeasuredPolicy*/ pub struct Row {
     /// The policy, in the syntax of a scenario file.
     pub policy: String,
     /// Number of waiting tasks that the policy examines by definition. Up to this queue length, its
@@ -27,8 +27,8 @@ pub struct Row {
     pub window: u32,
 }
 
-/// Returns the queue lengths to test, in ascending order.
-pub fn sizes() -> &'static [u32] {
+/// Returns the queue lengths to test, in ascending order. Outside Valgrind, that is a single short queue.
+/*>>queue_lengths*/ pub fn sizes() -> &'static [u32] {
     if std::env::var_os(COUNTING).is_some() { counted_sizes() } else { &[100] }
 }
 

@@ -4,18 +4,18 @@
 use std::{io::Write as _, process::Command, thread};
 
 /// The environment variable that `cargo xtask test --all` sets.
-pub const ALL: &str = "SWITCHYARD_ALL";
+/*>>FULL_RUN_ENV*/ pub const ALL: &str = "SWITCHYARD_ALL";
 
 /// The prefix of an output line that reports a skipped test.
-pub const SKIPPED: &str = "skipped: ";
+/*>>SKIPPED_PREFIX*/ pub const SKIPPED: &str = "skipped: ";
 
 /// Returns whether the tests run with `--all`.
-pub fn is_all() -> bool {
+/*>>is_full_run*/ pub fn is_all() -> bool {
     std::env::var_os(ALL).is_some()
 }
 
 /// Selects the number of test cases: `all` under `--all`, and `default` otherwise.
-pub fn cases<T>(default: T, all: T) -> T {
+/*>>quick_or_full*/ pub fn cases<T>(default: T, all: T) -> T {
     if is_all() { all } else { default }
 }
 
@@ -23,7 +23,7 @@ pub fn cases<T>(default: T, all: T) -> T {
 ///
 /// # Panics
 /// Panics under `--all`, where no test may be skipped.
-pub fn missing(program: &str) {
+/*>>report_missing_program*/ pub fn missing(program: &str) {
     assert!(!is_all(), "{program} is missing, and {ALL} is set");
     let line = format!(
         "{SKIPPED}{}: {program} is missing\n",
@@ -35,7 +35,7 @@ pub fn missing(program: &str) {
 }
 
 /// Returns `found`, after reporting `program` as [`missing`] if it is `None`.
-pub fn needed<T>(program: &str, found: Option<T>) -> Option<T> {
+/*>>report_if_missing*/ pub fn needed<T>(program: &str, found: Option<T>) -> Option<T> {
     if found.is_none() {
         missing(program);
     }
