@@ -67,7 +67,7 @@ impl Browser {
     }
 
     /// Configures a cargo `command` to run its wasm tests in this browser.
-    pub fn host_wasm(&self, root: &Path, command: &mut Command) -> Result<()> {
+    /*>>configure_wasm_tests*/ pub fn host_wasm(&self, root: &Path, command: &mut Command) -> Result<()> {
         let capabilities = root.join("target/webdriver.json");
         fs::create_dir_all(root.join("target"))?;
         fs::write(&capabilities, serde_json::to_vec(&self.capabilities())?)?;
@@ -161,8 +161,7 @@ fn install() -> Result<()> {
     })
 }
 
-/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`,
-/// or `None` if the system does not use apt.
+/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`, or `None` if the system is not based on Debian or Ubuntu.
 fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
     let value =
         |key: &str| os_release.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
@@ -196,7 +195,7 @@ fn first_words(version: &str) -> String {
 }
 
 /// Returns the major version, such as 156 for `Chromium 156.0.1 built on Debian`.
-fn major(version: &str) -> Option<u32> {
+/*>>major_version*/ fn major(version: &str) -> Option<u32> {
     let number =
         version.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?;
     number.split('.').next()?.parse().ok()

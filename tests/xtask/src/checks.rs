@@ -22,7 +22,7 @@ pub struct Checks<'a> {
     /// The workspace's root folder.
     pub root: &'a Path,
     /// Whether `--all` was given, so that tests try more cases and a missing program is a failure.
-    pub is_all: bool,
+    /*>>is_full_run*/ pub is_all: bool,
     report: Report,
 }
 
@@ -39,7 +39,7 @@ impl<'a> Checks<'a> {
 
     /// Returns the manifests of the packages that compare this project with other implementations.
     /// Each is in a folder `peers`, outside the workspace.
-    pub fn peers(&self) -> Result<Vec<String>> {
+    /*>>peer_manifests*/ pub fn peers(&self) -> Result<Vec<String>> {
         let mut folders = vec![PathBuf::from("tests")];
         for entry in fs::read_dir(self.root.join("core")).context("cannot list core")? {
             folders.push(Path::new("core").join(entry?.file_name()));
@@ -64,8 +64,8 @@ impl<'a> Checks<'a> {
         self.step(description, || run(&mut command)).is_some()
     }
 
-    /// Runs a command that runs tests, `threads` of them at once.
-    pub fn tests(&mut self, description: &str, mut command: Command, threads: usize) {
+    /// Runs a test `command` as a step and records its results. `threads` is the number of tests that the command runs at once, which is needed only to infer their durations.
+    /*>>run_tests*/ pub fn tests(&mut self, description: &str, mut command: Command, threads: usize) {
         let failed_before = self.report.failed();
         let report = &mut self.report;
         let mut stopwatch = Stopwatch::new(threads);
@@ -87,7 +87,7 @@ impl<'a> Checks<'a> {
 
     /// Reports that a check needs a missing `program`: as a failure with `--all`, and otherwise as
     /// skipped.
-    pub fn missing(&mut self, description: &str, program: &str) {
+    /*>>report_missing_program*/ pub fn missing(&mut self, description: &str, program: &str) {
         if self.is_all {
             self.step::<()>(description, || bail!("{program} is missing"));
         } else {

@@ -24,8 +24,8 @@ use crate::{
 };
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// Prints the SHA-256 of each file as `sha256sum` does, which Windows and macOS lack.
-const CHECKSUMS: &str = "import hashlib, pathlib, sys
+/// A Python script that writes the SHA-256 of each file to `SHA256SUMS`, in the format of `sha256sum`, which Windows and macOS lack.
+/*>>CHECKSUMS_SCRIPT*/ const CHECKSUMS: &str = "import hashlib, pathlib, sys
 lines = [f'{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\\n' for path in map(pathlib.Path, sys.argv[1:])]
 pathlib.Path('SHA256SUMS').write_bytes(''.join(lines).encode())";
 
@@ -71,7 +71,7 @@ struct Release<'a> {
 ///
 /// # Errors
 /// Returns an error if a tool is missing or fails, or the site has another version.
-pub fn dist(root: &Path, options: &Options) -> Result<()> {
+/*>>build_release*/ pub fn dist(root: &Path, options: &Options) -> Result<()> {
     let wanted = |part| options.only.is_empty() || options.only.contains(&part);
     let profile = if options.debug { Profile::Dev } else { Profile::Release };
     let release = Release {
@@ -122,7 +122,7 @@ pub fn dist(root: &Path, options: &Options) -> Result<()> {
 impl Release<'_> {
     /// Packages the published crates. They depend on each other, so one cargo call packages them
     /// all.
-    fn crates(&self) -> Result<()> {
+    /*>>package_crates*/ fn crates(&self) -> Result<()> {
         let has_links = self.root.join("core/LICENSE-MIT").is_symlink();
         ensure!(has_links, "the crates need a checkout with symbolic links: see --only");
         let workspace = Workspace::read(self.root)?;
@@ -227,7 +227,7 @@ impl Release<'_> {
     }
 }
 
-pub(crate) fn host() -> Result<String> {
+/*>>host_triple*/ pub(crate) fn host() -> Result<String> {
     Ok(output_of("rustc", &["--print", "host-tuple"])
         .context("rustc does not run")?
         .trim()

@@ -9,7 +9,7 @@ use std::{
 use anyhow::{Context, Result};
 
 /// Returns every file below `folder`, sorted by path.
-pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+/*>>list_files*/ pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(folder) = folders.pop() {
@@ -25,7 +25,7 @@ pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
 }
 
 /// Returns a hexadecimal hash of `contents`, for use in file names.
-pub fn hash(contents: &[&[u8]]) -> String {
+/*>>content_hash*/ pub fn hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();
     contents.iter().for_each(|content| hasher.write(content));
     format!("{:016x}", hasher.finish())

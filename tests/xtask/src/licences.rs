@@ -16,7 +16,7 @@ use crate::{files::files, programs::Program, tools::WASM, workspace::cargo_outpu
 
 const PROJECT_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// The name of the file with the licences of the dependencies.
-pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
+/*>>THIRD_PARTY_FILE*/ pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
 /// Name prefixes of licence files and of folders that contain them.
 const LICENCE_PREFIXES: [&str; 6] =
     ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
@@ -54,7 +54,7 @@ pub fn write_for_wasm(root: &Path, folder: &Path, programs: &[Program]) -> Resul
 }
 
 /// Returns the third-party notices for the packages that the cargo arguments in `selection` choose.
-fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
+/*>>third_party_notices*/ fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     let tree = [
         "tree",
         "--locked",

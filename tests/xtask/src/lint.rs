@@ -15,14 +15,14 @@ use crate::{
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of
 /// its tests.
-const PYTHON: [&str; 4] = [
+/*>>PYTHON_FOLDERS*/ const PYTHON: [&str; 4] = [
     "core/benches/real",
     "static/manual/nodes/python",
     "core/src/cli/test/preload",
     "core/tests/nodes",
 ];
 /// The TypeScript projects, each with the description of its check.
-const PROJECTS: [(&str, &str); 3] = [
+/*>>TYPESCRIPT_PROJECTS*/ const PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),
     ("static/teach", "the types of the teacher's tools"),
     ("static/manual/nodes/javascript", "the types of the nodes in JavaScript"),
@@ -55,7 +55,7 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     })
 }
 
-fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_arguments: &[&str]) {
+/*>>lint_rust*/ fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_arguments: &[&str]) {
     checks.check(
         &format!("formatting, {description}"),
         checks.cargo(&[&["fmt", "--check"], fmt_arguments]),
@@ -68,7 +68,7 @@ fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_a
 
 /// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with
 /// `--all`. The others differ between the two targets only in a few lines.
-fn wasm(checks: &mut Checks) -> Result<()> {
+/*>>lint_wasm*/ fn wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
     let programs = if checks.is_all {
         &Program::ALL[..]
@@ -95,7 +95,7 @@ fn wasm(checks: &mut Checks) -> Result<()> {
     Ok(())
 }
 
-fn javascript(checks: &mut Checks) {
+/*>>lint_javascript*/ fn javascript(checks: &mut Checks) {
     let Some(modules) = checks.step("the checkers of JavaScript", tools::node_modules) else {
         return;
     };
@@ -124,7 +124,7 @@ fn javascript(checks: &mut Checks) {
     }
 }
 
-fn python(checks: &mut Checks) {
+/*>>lint_python*/ fn python(checks: &mut Checks) {
     let Some(checkers) = checks.step("the checkers of Python", tools::python_checkers) else {
         return;
     };

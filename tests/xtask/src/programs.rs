@@ -1,9 +1,7 @@
 //! The calls of cargo that compile the site: its programs to wasm, and natively the tools that
 //! write it.
 //!
-//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a
-//! call names. So all calls for one platform name the same packages, and select what to build with
-//! `--bin` or `--lib`.
+//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a call names. So all development builds for one platform name the same packages, and select what to build with `--bin` or `--lib`.
 
 use std::{
     fs,
@@ -73,7 +71,7 @@ impl Program {
     }
 
     /// Returns the path of the `.wasm` file that the linker produces.
-    pub fn linked(self, root: &Path, profile: Profile) -> PathBuf {
+    /*>>wasm_path*/ pub fn linked(self, root: &Path, profile: Profile) -> PathBuf {
         let name = if self.is_binary() {
             self.package().to_owned()
         } else {
@@ -99,10 +97,10 @@ impl Program {
 /// loads it.
 pub const INTERPRETER_SUFFIX: &str = "_script.wasm";
 
-/// The profiles in `Cargo.toml`.
-const DEV: &str = "wasm-dev";
-const SMALL: &str = "wasm-release";
-const FAST: &str = "wasm-fast";
+/// The cargo profile of development builds, defined in `Cargo.toml`.
+/*>>DEV_PROFILE*/ const DEV: &str = "wasm-dev";
+/*>>SIZE_PROFILE*/ const SMALL: &str = "wasm-release";
+/*>>SPEED_PROFILE*/ const FAST: &str = "wasm-fast";
 
 /// The separator of flags in `CARGO_ENCODED_RUSTFLAGS`, which allows paths with spaces.
 const SEPARATOR: &str = "\u{1f}";
@@ -142,7 +140,7 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
 }
 
 /// Returns the cargo arguments of the wasm build that `serve` and `test` share.
-pub fn dev_wasm() -> Vec<&'static str> {
+/*>>dev_wasm_arguments*/ pub fn dev_wasm() -> Vec<&'static str> {
     let packages = Program::ALL.map(Program::package).into_iter().chain(["switchyard-tests"]);
     // The only default feature is that of the end-to-end tests.
     let choices = ["--target", WASM, "--profile", DEV, "--no-default-features"];
@@ -153,7 +151,7 @@ pub fn dev_wasm() -> Vec<&'static str> {
 ///
 /// # Errors
 /// Returns an error if the program does not compile.
-pub fn tool(root: &Path, name: &str) -> Result<PathBuf> {
+/*>>build_tool*/ pub fn tool(root: &Path, name: &str) -> Result<PathBuf> {
     let arguments = ["build", "--quiet", "--workspace", "--example", "dev-features", "--bin", name];
     let description = format!("compiling {name}: some minutes the first time");
     step(&description, || run(Command::new("cargo").current_dir(root).args(arguments)))?;
@@ -161,7 +159,7 @@ pub fn tool(root: &Path, name: &str) -> Result<PathBuf> {
 }
 
 /// Returns cargo's target directory.
-pub fn target(root: &Path) -> PathBuf {
+/*>>target_dir*/ pub fn target(root: &Path) -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from)
 }
 
@@ -181,7 +179,7 @@ pub fn path_remappings(root: &Path) -> Result<Vec<(String, &'static str)>> {
 
 /// Returns `CARGO_ENCODED_RUSTFLAGS` for a published build: the flags that are already set, those
 /// that remap local paths, and `extra`.
-pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
+/*>>release_rustflags*/ pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
     let existing = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))

@@ -48,7 +48,7 @@ impl Report {
     }
 
     /// Processes a line of a test runner's standard output.
-    pub fn read(&mut self, line: &str, stopwatch: &mut Stopwatch) {
+    /*>>process_line*/ pub fn read(&mut self, line: &str, stopwatch: &mut Stopwatch) {
         self.counts += Summary::from_line(line).unwrap_or_default();
         self.deferred += usize::from(line.ends_with(DEFERRED));
         self.times.extend(stopwatch.read(line, Instant::now()));
@@ -62,7 +62,7 @@ impl Report {
 
     /// Recounts as skipped the tests that printed one or more skip messages and that their runner
     /// counted as passed.
-    pub fn skip_passed(&mut self, lines: Vec<String>) {
+    /*>>recount_as_skipped*/ pub fn skip_passed(&mut self, lines: Vec<String>) {
         let tests = lines.iter().map(|line| title(line)).collect::<BTreeSet<_>>().len();
         self.counts.passed = self.counts.passed.saturating_sub(tests);
         self.counts.skipped += tests;
@@ -77,18 +77,18 @@ impl Report {
     }
 
     /// Notes a step whose failed tests are counted already.
-    pub fn name_failure(&mut self, description: &str, error: &anyhow::Error) {
+    /*>>record_failed_step*/ pub fn name_failure(&mut self, description: &str, error: &anyhow::Error) {
         println!("{error:#}");
         self.failures.push(title(description).to_owned());
     }
 
     /// Returns the number of failures so far.
-    pub fn failed(&self) -> usize {
+    /*>>failure_count*/ pub fn failed(&self) -> usize {
         self.counts.failed
     }
 
     /// Returns whether no step failed.
-    pub fn is_green(&self) -> bool {
+    /*>>all_passed*/ pub fn is_green(&self) -> bool {
         self.failures.is_empty()
     }
 }

@@ -24,8 +24,7 @@ const SCRIPT: &str = include_str!("serve/coming.js");
 /// The interval at which the sources are checked for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Serves the site locally until the process is ended. With `watch`, each change of the sources
-/// rebuilds the playground, and the rest of the site is not built.
+/// Serves the site locally until the process is ended. With `watch`, each change of the sources rebuilds the wasm programs and their pages, and the lessons and the manual are not built.
 ///
 /// # Errors
 /// Returns an error if the port is taken or the playground cannot be built.
@@ -81,7 +80,7 @@ fn park() -> ! {
     }
 }
 
-fn show(address: &str, open: bool) {
+/*>>open_browser_if*/ fn show(address: &str, open: bool) {
     if open {
         switchyard_serve::open_browser(address);
     }

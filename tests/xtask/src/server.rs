@@ -87,7 +87,7 @@ fn file_or_placeholder(folder: &Path, target: &Target) -> Reply {
     }
 }
 
-fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
+/*>>file_by_clean_url*/ fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
     let page = format!("{}.html", target.path);
     match shortened(target.url) {
         Some(short) => Reply::redirect(&short).with_status(308),
@@ -99,7 +99,7 @@ fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
 }
 
 /// Returns `url` without `index.html` or `.html`, or `None` if its path ends in neither.
-fn shortened(url: &str) -> Option<String> {
+/*>>clean_url*/ fn shortened(url: &str) -> Option<String> {
     let (path, rest) = url.split_at(url.find('?').unwrap_or(url.len()));
     let short = path.strip_suffix("index.html").or_else(|| path.strip_suffix(".html"))?;
     Some(format!("{short}{rest}"))
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn shortened_strips_html_suffixes() {
+    fn clean_url_strips_html_suffixes() {
         assert_eq!(shortened("/play/index.html?x=1").as_deref(), Some("/play/?x=1"));
         assert_eq!(shortened("/learn/en/queues.html").as_deref(), Some("/learn/en/queues"));
         assert_eq!(shortened("/play/"), None);

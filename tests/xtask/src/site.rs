@@ -19,13 +19,13 @@ use crate::{
 };
 
 /// Returns the folder of the built site.
-pub fn dist(root: &Path) -> PathBuf {
+/*>>dist_dir*/ pub fn dist(root: &Path) -> PathBuf {
     root.join("dist")
 }
 
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and
 /// a build removes it.
-pub const SHOTS: &str = "shots";
+/*>>SCREENSHOTS_FOLDER*/ pub const SHOTS: &str = "shots";
 
 /// Returns the maximum gzipped size in bytes of the page at `path`, including its styles and
 /// blocking scripts.
@@ -38,8 +38,9 @@ pub fn first_paint_budget(path: &str) -> usize {
     }
 }
 
-/// The programs of `web/bundle` and `web/site`.
+/// The name of the program in `web/bundle`.
 const BUNDLER: &str = "switchyard-bundle";
+/// The name of the program in `web/site`.
 const GENERATOR: &str = "switchyard-site";
 
 /// A site that is being built.
@@ -138,7 +139,7 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
-pub fn publish(from: &Path, to: &Path) -> Result<()> {
+/*>>copy_changed_files*/ pub fn publish(from: &Path, to: &Path) -> Result<()> {
     let mut files = files(from)?;
     files.sort_by_key(|file| file.extension().is_some_and(|extension| extension == "html"));
     for file in files {
@@ -157,7 +158,7 @@ pub fn publish(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// Removes the files and folders in `folder` that `reference` lacks.
-fn remove_others(reference: &Path, folder: &Path) -> Result<()> {
+/*>>remove_stale_files*/ fn remove_others(reference: &Path, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let path = entry.path();
@@ -208,7 +209,7 @@ pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
 ///
 /// # Errors
 /// Returns an error if a size exceeds its budget.
-pub fn report(root: &Path) -> Result<()> {
+/*>>report_sizes*/ pub fn report(root: &Path) -> Result<()> {
     run(Command::new(tool(root, BUNDLER)?).args(["sizes", "release"]).arg(dist(root)))
 }
 
@@ -217,7 +218,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn publish_replaces_the_old_site_file_by_file() -> Result<()> {
+    fn a_new_site_replaces_the_old_one_file_by_file() -> Result<()> {
         let root = std::env::temp_dir().join(format!("switchyard-publish-{}", std::process::id()));
         let new = root.join("new");
         let old = root.join("old");

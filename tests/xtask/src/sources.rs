@@ -10,7 +10,7 @@ use anyhow::Result;
 use crate::files::hash;
 
 /// The site's source paths. They include whole folders, so that a new crate in one is watched too.
-pub const SITE: &[&str] = &[
+/*>>SITE_SOURCES*/ pub const SITE: &[&str] = &[
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -22,7 +22,7 @@ pub const SITE: &[&str] = &[
 ];
 
 /// The folders of a crate that go into no program.
-const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];
+/*>>IGNORED_FOLDERS*/ const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];
 
 /// Returns a hash of the names and contents of the files at or below `paths`.
 ///
@@ -60,7 +60,7 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
 }
 
 /// Returns the path of the file that stores the source hash of the finished site in `dist/`.
-pub fn stamp(root: &Path) -> PathBuf {
+/*>>stamp_path*/ pub fn stamp(root: &Path) -> PathBuf {
     root.join("target/site-made-of")
 }
 

@@ -16,12 +16,12 @@ use anyhow::{Context, Result, ensure};
 /// A step that has ended.
 #[derive(Clone)]
 pub struct StepTiming {
-    /// See [`title`].
+    /// The step's description up to the first `: `.
     pub title: String,
     /// The time at which the step began.
     pub start: Instant,
     /// The step's wall-clock duration.
-    pub took: Duration,
+    /*>>duration*/ pub took: Duration,
 }
 
 /// The timings of finished steps. The list is global because steps run on several threads and deep
@@ -52,7 +52,7 @@ pub fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T>
     outcome
 }
 
-/// Returns the part of a step's `description` before the first colon.
+/// Returns the part of a step's `description` before the first `: `.
 pub fn title(description: &str) -> &str {
     description.split(": ").next().unwrap_or(description)
 }
@@ -69,7 +69,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Runs a program to its end, echoing each line of its standard output and error and passing it to
 /// `on_output` or `on_error`.
-pub fn run_watched(
+/*>>run_with_line_handlers*/ pub fn run_watched(
     command: &mut Command,
     mut on_output: impl FnMut(&str),
     mut on_error: impl FnMut(&str) + Send,
@@ -112,7 +112,7 @@ pub fn output_of(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<Strin
 }
 
 /// Returns the first program called `name` on PATH.
-pub fn on_path(name: &str) -> Option<PathBuf> {
+/*>>find_on_path*/ pub fn on_path(name: &str) -> Option<PathBuf> {
     let extensions: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
     std::env::split_paths(&std::env::var_os("PATH")?)
         .flat_map(|folder| {

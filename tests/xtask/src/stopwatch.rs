@@ -10,7 +10,7 @@ use std::{
 };
 
 /// Returns the number of tests that libtest runs at once.
-pub fn threads() -> usize {
+/*>>test_threads*/ pub fn threads() -> usize {
     let configured = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
     configured.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from))
 }
@@ -32,7 +32,7 @@ impl Stopwatch {
 
     /// Processes a line that was printed at `now`. Returns the durations of a program's tests at
     /// its closing line, and nothing otherwise.
-    pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
+    /*>>process_line*/ pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
         if line.starts_with("running ") {
             self.start = now;
             self.ends = Vec::new();
@@ -54,7 +54,7 @@ impl Stopwatch {
             started.sort();
         }
         let start = |number: usize| {
-            number.checked_sub(self.threads).map_or(self.start, |freed| self.ends[freed].1)
+            number.checked_sub(self.threads).map_or(self.start, |freed| { let (_, end) = self.ends[freed]; end })
         };
         started
             .into_iter()

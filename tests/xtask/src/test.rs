@@ -51,7 +51,7 @@ pub enum Part {
 pub const DEFAULT_PARTS: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
 
 /// Runs the tests of one crate natively. Returns whether all passed.
-pub fn one_crate(root: &Path, name: &str) -> bool {
+/*>>test_crate*/ pub fn one_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
         let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
         tests.args(Workspace::read(root)?.named(name)?.selection()).args([
@@ -123,7 +123,7 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
 
 /// Builds the command that runs the soak test program, with extra cargo `options`. The caller
 /// appends the program's arguments.
-pub fn soak(root: &Path, options: &[&str]) -> Command {
+/*>>soak_command*/ pub fn soak(root: &Path, options: &[&str]) -> Command {
     let mut command = Command::new("cargo");
     command.current_dir(root).args([
         "run",
@@ -143,7 +143,7 @@ fn compile_native(checks: &mut Checks) -> bool {
     checks.check("compiling the native tests: 5 to 15 minutes the first time", tests)
 }
 
-fn in_chrome(checks: &mut Checks, browser: &Browser) {
+/*>>test_in_chrome*/ fn in_chrome(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
     let all = checks.is_all;
     let tests = checks.step("the runner of tests in wasm", || {
@@ -153,7 +153,7 @@ fn in_chrome(checks: &mut Checks, browser: &Browser) {
     tests.into_iter().for_each(|tests| checks.tests("tests in wasm", tests, 1));
 }
 
-fn in_firefox(checks: &mut Checks) {
+/*>>test_in_firefox*/ fn in_firefox(checks: &mut Checks) {
     const DESCRIPTION: &str = "tests in wasm, in Firefox";
     let Some(driver) = on_path("geckodriver") else {
         return checks.missing(DESCRIPTION, "geckodriver");
@@ -207,7 +207,7 @@ fn end_to_end(checks: &mut Checks, browser: &Browser) {
     checks.tests("end-to-end tests", tests, stopwatch::threads());
 }
 
-fn peers(checks: &mut Checks) -> Result<()> {
+/*>>test_peers*/ fn peers(checks: &mut Checks) -> Result<()> {
     for manifest in checks.peers()? {
         let tests = checks.cargo(&[&["test", "--no-fail-fast", "--manifest-path", &manifest]]);
         checks.tests(&format!("tests, {manifest}"), tests, stopwatch::threads());
@@ -215,7 +215,7 @@ fn peers(checks: &mut Checks) -> Result<()> {
     Ok(())
 }
 
-fn instructions(checks: &mut Checks) {
+/*>>check_instruction_count*/ fn instructions(checks: &mut Checks) {
     let release = checks.cargo(&[&["build", "--release", "-p", "switchyard", "--features", "cli"]]);
     if checks.check("compiling the command line", release) {
         let mut count = Command::new(checks.root.join("core/benches/instructions.sh"));
@@ -226,7 +226,7 @@ fn instructions(checks: &mut Checks) {
 
 fn long_soak(checks: &mut Checks) {
     for (seeds, name) in SOAKS {
-        // Use the same features as `instructions`, so that the core is compiled once for both.
+        // Use the same features as the instruction count, so that the core is compiled once for both.
         let mut command = soak(checks.root, &["--features", "switchyard/cli"]);
         command.args(["0", seeds]).args(name);
         checks

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The npm manifests that pin the JavaScript tools, as `(file name, contents)`.
-const NPM: [(&str, &str); 2] = [
+/*>>NPM_MANIFESTS*/ const NPM: [(&str, &str); 2] = [
     ("package.json", include_str!("../../package.json")),
     ("package-lock.json", include_str!("../../package-lock.json")),
 ];
@@ -35,7 +35,7 @@ const PYTHON_MARKDOWN: &str = "3.11.4";
 /// The PyPI package that builds the wheel.
 const MATURIN: &str = "maturin==1.17.2";
 /// The Rust target triple for browsers.
-pub const WASM: &str = "wasm32-unknown-unknown";
+/*>>WASM_TARGET*/ pub const WASM: &str = "wasm32-unknown-unknown";
 
 /// Makes sure that rustc compiles to wasm.
 ///
@@ -105,7 +105,7 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
 ///
 /// # Errors
 /// Returns an error if [`node_modules`] fails.
-pub fn node_file(path: &str) -> Result<Option<PathBuf>> {
+/*>>node_module_path*/ pub fn node_file(path: &str) -> Result<Option<PathBuf>> {
     Ok(node_modules()?.map(|modules| modules.join(path)))
 }
 

@@ -61,7 +61,7 @@ impl Workspace {
     ///
     /// # Errors
     /// Returns an error if there is no such package. The error lists the existing ones.
-    pub fn named(&self, name: &str) -> Result<&Package> {
+    /*>>find_package*/ pub fn named(&self, name: &str) -> Result<&Package> {
         let found =
             self.0.iter().find(|package| package.name == name || package.short_name() == name);
         found.with_context(|| {
@@ -87,7 +87,7 @@ impl Workspace {
 impl Package {
     /// Returns the cargo arguments that select only this package, with the features that its tests
     /// need.
-    pub fn selection(&self) -> Vec<&str> {
+    /*>>cargo_arguments*/ pub fn selection(&self) -> Vec<&str> {
         let features =
             self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
         let features = features.flat_map(|feature| ["--features", feature]);

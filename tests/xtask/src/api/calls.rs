@@ -7,7 +7,7 @@ use super::types::{Types, angle_brackets, has_placeholder};
 
 /// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and
 /// `owner` replaces `Self`.
-pub fn members(
+/*>>member_uses*/ pub fn members(
     types: &Types,
     block: Item,
     generics: &Generics,
@@ -16,7 +16,7 @@ pub fn members(
 ) -> Vec<Use> {
     let use_member = |member: Item| {
         let path = format!("{prefix}::{}", member.name());
-        let source = match member.inner().0 {
+        let source = match member.kind() {
             "function" => call(types, &path, member, generics),
             "assoc_const" => generics
                 .header("fn f", "()")
@@ -26,7 +26,7 @@ pub fn members(
         Some(Use { subject: path, source: source.map(|source| source.replace("Self", owner)) })
     };
     block
-        .children(&block.inner().1["items"])
+        .children(&block.details()["items"])
         .filter(|member| member.is_public_api())
         .filter_map(use_member)
         .collect()
@@ -34,11 +34,12 @@ pub fn members(
 
 /// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public
 /// path.
-pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Option<String> {
-    let signature = &function.inner().1["sig"];
+/*>>caller_source*/ pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Option<String> {
+    let signature = &function.details()["sig"];
     let mut parameters = Vec::new();
     let mut arguments = Vec::new();
     for (index, input) in list(&signature["inputs"]).iter().enumerate() {
+        // An input is a pair of a name and a type.
         let input = types.type_source(function, &input[1]);
         if has_placeholder(&input) && !input.contains("(impl ") {
             arguments.push(format!("any::<{input}>()"));

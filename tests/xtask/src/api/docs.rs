@@ -22,7 +22,7 @@ pub struct Item<'a> {
 }
 
 /// Returns the entries of a JSON array, or an empty slice for any other value.
-pub fn list(value: &Value) -> &[Value] {
+/*>>json_array*/ pub fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -80,9 +80,9 @@ impl Docs {
     }
 
     /// Adds every public API path below `module` to `found`.
-    pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
+    /*>>collect_public_paths*/ pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
         for child in
-            module.children(&module.inner().1["items"]).filter(|child| child.is_public_api())
+            module.children(&module.details()["items"]).filter(|child| child.is_public_api())
         {
             let (name, item) = match child.inner() {
                 ("use", import) => {
@@ -100,7 +100,7 @@ impl Docs {
                 _ => (child.name(), child),
             };
             let path = format!("{path}::{name}");
-            if item.inner().0 == "module" {
+            if item.kind() == "module" {
                 self.walk(item, &path, found);
             }
             found.push((path, item));
@@ -119,12 +119,24 @@ impl<'a> Item<'a> {
     }
 
     /// Returns the item's kind, such as `struct`, and the JSON specific to that kind.
-    pub fn inner(self) -> (&'a str, &'a Value) {
+    /*>>kind_and_details*/ pub fn inner(self) -> (&'a str, &'a Value) {
         let inner = self.value["inner"].as_object().and_then(|inner| inner.iter().next());
         inner.map_or(("", &Value::Null), |(kind, value)| (kind, value))
     }
 
-    pub fn child(self, id: &Value) -> Option<Self> {
+    /// Returns the item's kind, such as `struct`.
+pub fn kind(self) -> &'a str {
+let (kind, _) = self.inner();
+kind
+}
+
+/// Returns the JSON that is specific to the item's kind.
+pub fn details(self) -> &'a Value {
+let (_, details) = self.inner();
+details
+}
+
+pub fn child(self, id: &Value) -> Option<Self> {
         Some(Self { value: self.crate_json["index"].get(id.to_string())?, ..self })
     }
 

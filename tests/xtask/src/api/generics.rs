@@ -16,7 +16,7 @@ pub struct Generics {
 
 impl Generics {
     pub fn new(types: &Types, item: Item) -> Self {
-        let source = &item.inner().1["generics"];
+        let source = &item.details()["generics"];
         let mut generics = Self::default();
         // Rustdoc lists each `impl Trait` argument as a synthetic parameter.
         for parameter in list(&source["params"])
@@ -52,7 +52,7 @@ impl Generics {
     }
 
     /// Adds the parameters and predicates of the enclosing trait or `impl` block.
-    pub fn within(mut self, outer: &Self) -> Self {
+    /*>>with_outer*/ pub fn within(mut self, outer: &Self) -> Self {
         self.parameters.extend_from_slice(&outer.parameters);
         self.predicates.extend_from_slice(&outer.predicates);
         self

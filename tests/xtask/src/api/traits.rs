@@ -9,14 +9,14 @@ use super::types::{Types, angle_brackets, has_placeholder};
 use super::{Use, calls};
 
 pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
-    let inner = item.inner().1;
+    let inner = item.details();
     let generics = Generics::new(types, item);
     let bound = format!("{path}{}", angle_brackets(&generics.arguments));
     let mut caller = generics.clone();
     caller.parameters.push(format!("This: {bound}"));
     let mut uses = calls::members(types, item, &caller, &format!("<This as {bound}>"), "This");
     // A second implementation would conflict with a blanket implementation.
-    let is_blanket = |block: Item| block.inner().1["for"]["generic"].is_string();
+    let is_blanket = |block: Item| block.details()["for"]["generic"].is_string();
     if !item.children(&inner["implementations"]).any(is_blanket) {
         uses.push(Use {
             subject: format!("impl {bound}"),
@@ -37,7 +37,7 @@ fn implementation(
     item: Item,
     mut generics: Generics,
 ) -> Option<String> {
-    let inner = item.inner().1;
+    let inner = item.details();
     let mut arguments = vec!["This".to_owned()];
     let mut members = Vec::new();
     for member in item.children(&inner["items"]) {
@@ -71,7 +71,8 @@ fn implementation(
 }
 
 fn method(types: &Types, function: Item) -> Option<String> {
-    let signature = &function.inner().1["sig"];
+    let signature = &function.details()["sig"];
+    // An input is a pair of a name and a type.
     let parameter = |(index, input): (usize, &Value)| {
         let name = if input[0] == "self" { "self".to_owned() } else { format!("_x{index}") };
         format!("{name}: {}", types.type_source(function, &input[1]))

@@ -23,7 +23,7 @@ const PRELUDE: [&str; 12] = [
     "Vec",
 ];
 
-pub struct Types<'a> {
+/*>>TypeWriter*/ pub struct Types<'a> {
     pub docs: &'a Docs,
     /// The path of each public API item, keyed by [`Item::key`].
     pub names: &'a BTreeMap<*const Value, &'a str>,
@@ -159,7 +159,7 @@ fn complete_or_placeholder(source: String) -> String {
     if has_placeholder(&source) { "_".to_owned() } else { source }
 }
 
-/// Keeps a number or a one-letter parameter. Rustdoc gives no path for a named constant.
+/// Returns `expression` if it is a number or a one-letter parameter, and otherwise `_`, because rustdoc gives no path for a named constant.
 fn constant(expression: &Value) -> &str {
     expression.as_str().filter(|text| text.len() == 1 || text.parse::<u64>().is_ok()).unwrap_or("_")
 }
