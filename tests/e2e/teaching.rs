@@ -11,8 +11,8 @@ use switchyard::scenario::{Step, from_text};
 const CUSTOM_EXERCISE: &str = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                    may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
 
-/// Checks that the page has no accessibility violations and fits a phone.
-async fn is_usable(page: &Page, description: &str) -> Result<()> {
+/// Checks that the page has no accessibility violations, if axe is available, and that it fits a phone. Leaves the viewport at a phone's size.
+/*>>check_accessible_and_fits_phone*/ async fn is_usable(page: &Page, description: &str) -> Result<()> {
     if let Some(axe) = axe()? {
         check_accessibility(page, &axe, description).await?;
     }
@@ -44,8 +44,8 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
         options.students = "<i>Student 1</i>\nStudent 2\nStudent 3".to_owned();
         options.policies = vec!["srtf".to_owned()];
         let homework = Homework::new(&options).map_err(anyhow::Error::msg)?;
-        let printer = "window.print = () => window.printed = document.querySelector('.pile').getHTML()";
-        page.client.execute(printer, Vec::new()).await?;
+        let capture_print = "window.print = () => window.printed = document.querySelector('.pile').getHTML()";
+        page.client.execute(capture_print, Vec::new()).await?;
         for (button, pages) in [("print-sheets", homework.sheets()), ("print-answers", homework.answers())] {
             page.click(button).await?;
             let printed: String = page.evaluate("return window.printed", Vec::new()).await?;
@@ -69,6 +69,7 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
     let assignment = Assignment::parse(CUSTOM_EXERCISE).map_err(anyhow::Error::msg)?;
     let custom_code = assignment.code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
+    // A released completion code of the exercise `log`.
     let log_code = include_str!("../released/1/codes.txt").lines().nth(4).unwrap_or_default();
     visit("class_table", async |page| {
         page.load("embed/guide/en/class.html").await?;
@@ -80,8 +81,8 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
         page.click("class-check").await?;
         page.expect_text("class-table", &["unknown exercise", "for log: =A, <b>B</b>", "code cut or changed"]).await?;
 
-        let saver = "const make = URL.createObjectURL; URL.createObjectURL = (blob) => make(window.saved = blob)";
-        page.client.execute(saver, Vec::new()).await?;
+        let capture_download = "const make = URL.createObjectURL; URL.createObjectURL = (blob) => make(window.saved = blob)";
+        page.client.execute(capture_download, Vec::new()).await?;
         page.fill("class-links", &format!("{}play/#exercise={}", page.address, assignment.link())).await?;
         page.click("class-check").await?;
         page.expect_text("class-status", &["Valid codes: 3 of 4"]).await?;

@@ -165,8 +165,7 @@ async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
     .await
 }
 
-/// Tabs through the whole page, and checks that every tab stop shows its focus and that the
-/// playback controls are among them.
+/// Presses Tab up to 120 times, and checks that every tab stop shows its focus and that the playback controls are among them.
 async fn check_focus_indicators(page: &Page) -> Result<()> {
     let mut visited = Vec::new();
     for _ in 0..120 {
@@ -193,7 +192,7 @@ struct Focus {
 
 /// Script that returns the focused element's name and whether its focus is visible. A hidden file
 /// input shows its focus on its label.
-const FOCUS: &str = r#"
+/*>>FOCUS_SCRIPT*/ const FOCUS: &str = r#"
 const element = document.activeElement;
 if (!element || element === document.body) return null;
 const marked = (element) => {
@@ -216,12 +215,12 @@ struct Activity {
     drawings: u32,
 }
 
-async fn watch(page: &Page, milliseconds: u32) -> Result<Activity> {
+/*>>measure_activity*/ async fn watch(page: &Page, milliseconds: u32) -> Result<Activity> {
     let answer = page.client.execute_async(WATCH, vec![Value::from(milliseconds)]).await?;
     Ok(serde_json::from_value(answer)?)
 }
 
-const WATCH: &str = "
+/*>>ACTIVITY_SCRIPT*/ const WATCH: &str = "
     const [length, done] = arguments;
     const seen = { writes: 0, frames: 0, drawings: 0 };
     const undo = [];
@@ -244,18 +243,18 @@ const WATCH: &str = "
     }, length)";
 
 /// Returns the trace's fingerprint at the displayed time.
-async fn hash(page: &Page) -> Result<u64> {
+/*>>trace_fingerprint*/ async fn hash(page: &Page) -> Result<u64> {
     Ok(page.link().await?.fingerprint.unwrap_or_default())
 }
 
-async fn until_time(page: &Page, time: &str) -> Result<PageSnapshot> {
+/*>>wait_for_time*/ async fn until_time(page: &Page, time: &str) -> Result<PageSnapshot> {
     page.wait_for(time, async || {
         Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.time == time))
     })
     .await
 }
 
-async fn until_later(page: &Page, old: &PageSnapshot) -> Result<PageSnapshot> {
+/*>>wait_for_later_time*/ async fn until_later(page: &Page, old: &PageSnapshot) -> Result<PageSnapshot> {
     let later = async || {
         Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.seconds() > old.seconds()))
     };
@@ -263,7 +262,7 @@ async fn until_later(page: &Page, old: &PageSnapshot) -> Result<PageSnapshot> {
 }
 
 /// Waits until worker `w1` has the given `health`.
-async fn until_health(page: &Page, health: &str) -> Result<()> {
+/*>>wait_for_health*/ async fn until_health(page: &Page, health: &str) -> Result<()> {
     page.wait_for(health, async || {
         Ok((page.snapshot().await?.worker("w1")?.health == health).then_some(()))
     })

@@ -9,16 +9,16 @@ use crate::{
 };
 
 /// Script that returns the centre of the first visible glossary term that contains the given text.
-const TERM: &str = "
+/*>>LOCATE_TERM_SCRIPT*/ const TERM: &str = "
 const term = [...document.querySelectorAll('.term')].find((term) => term.textContent.includes(arguments[0]) && term.checkVisibility());
 term?.scrollIntoView({ block: 'center', behavior: 'instant' });
 const box = term?.getBoundingClientRect();
 return box ? [box.x + box.width / 2, box.y + box.height / 2] : null;";
 
-async fn expect_tooltip(page: &Page, term: &str, finger: bool, expected: &str) -> Result<()> {
+async fn expect_tooltip(page: &Page, term: &str, by_touch: bool, expected: &str) -> Result<()> {
     let locate = async || page.evaluate::<Option<(f64, f64)>>(TERM, vec![json!(term)]).await;
     let (x, y) = page.wait_for(term, locate).await?;
-    if finger {
+    if by_touch {
         page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await?;
         for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
         {
@@ -35,7 +35,7 @@ async fn expect_tooltip(page: &Page, term: &str, finger: bool, expected: &str) -
     }
     page.expect_text("peek", &[term, expected])
         .await
-        .with_context(|| format!("{term}, finger: {finger}"))?;
+        .with_context(|| format!("{term}, finger: {by_touch}"))?;
     page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": 2, "y": 2 }))
         .await
         .map(drop)
@@ -59,9 +59,9 @@ async fn metrics_show_their_formulas_and_bars_their_task_names() -> Result<()> {
         .await?;
 
         page.click("tab-metrics").await?;
-        for finger in [false, true] {
-            expect_tooltip(page, "response", finger, "first start − arrival").await?;
-            expect_tooltip(page, "wait", finger, "turnaround − the time in which the task runs").await?;
+        for by_touch in [false, true] {
+            expect_tooltip(page, "response", by_touch, "first start − arrival").await?;
+            expect_tooltip(page, "wait", by_touch, "turnaround − the time in which the task runs").await?;
         }
         page.type_text("v").await?;
         expect_tooltip(page, "mean wait", false, "turnaround −").await?;

@@ -19,7 +19,7 @@ use crate::{
 /// Timeout for `trunk serve`, which only starts listening after its first build.
 const BUILD_TIMEOUT: Duration = Duration::from_secs(1_200);
 
-/// Both commands are covered by one test, because they compile into the same folder.
+/// Tests `trunk build` and `trunk serve` together, because they compile into the same folder.
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Result<()> {
@@ -64,7 +64,7 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
     visit_at("trunk_serve", format!("http://127.0.0.1:{port}/"), starts).await
 }
 
-async fn starts(page: &Page) -> Result<()> {
+/*>>check_page_starts*/ async fn starts(page: &Page) -> Result<()> {
     page.client.goto(&page.address).await?;
     leader(page, None).await.map(drop)
 }

@@ -17,13 +17,13 @@ fn fragment_at(key: &str, at: u64) -> Result<String> {
 
 /// Counts of the elements that represent one task, node or event.
 #[derive(Debug, Deserialize)]
-struct Marks {
+/*>>SelectionCounts*/ struct Marks {
     /// Number of elements that are styled as selected.
     marked: usize,
     all: usize,
 }
 
-const MARKS: &str = r#"
+/*>>COUNT_SELECTED_SCRIPT*/ const MARKS: &str = r#"
 const [word, where] = arguments;
 const found = [...document.querySelectorAll(`${where} [data-about~="${word}"]:not(.span-stop)`)];
 const looks = (one) => {
@@ -35,7 +35,7 @@ return { all: found.length, marked: found.filter(looks).length };"#;
 
 /// Waits until `container` has elements with `token` in their `data-about` attribute, and either
 /// all or none of them look `selected`.
-async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
+/*>>expect_selection*/ async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
     let description =
         format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
     let poll = async || {
@@ -84,11 +84,11 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
 
         // Selecting a Gantt bar selects its task and its event.
         page.click("tab-gantt").await?;
-        let bar = "const on = new Set([...document.querySelectorAll('.stage [data-testid=run]')].map((run) => run.dataset.about));
+        let find_running_bar = "const on = new Set([...document.querySelectorAll('.stage [data-testid=run]')].map((run) => run.dataset.about));
             return [...document.querySelectorAll('.span')].map((bar) => bar.dataset.about)
               .find((words) => words.split(' ').some((word) => on.has(word)));";
         // The chart has its bars once it is laid out.
-        let tokens: String = page.wait_for("the bar of a running task", async || page.evaluate(bar, vec![]).await).await?;
+        let tokens: String = page.wait_for("the bar of a running task", async || page.evaluate(find_running_bar, vec![]).await).await?;
         let running = task_token(&tokens)?;
         check_marks(page, ".stage", &task, true).await?;
         page.dispatch_click(&format!(".span[data-about='{tokens}']")).await?;
@@ -220,14 +220,14 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
         page.click("tab-lanes").await?;
-        let painted = "
+        let count_colours = "
             const canvas = document.querySelector('.spacetime canvas');
             if (!canvas?.width) return 0;
             const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
             const colours = new Set();
             for (let place = 0; place < data.length; place += 4) colours.add((data[place] << 16) | (data[place + 1] << 8) | data[place + 2]);
             return colours.size;";
-        page.wait_for("a picture", async || Ok((page.evaluate::<usize>(painted, vec![]).await? > 30).then_some(()))).await?;
+        page.wait_for("a picture", async || Ok((page.evaluate::<usize>(count_colours, vec![]).await? > 30).then_some(()))).await?;
         page.find("spacetime").await?;
         page.evaluate::<Option<bool>>("document.querySelector('[data-testid=spacetime]').focus()", vec![]).await?;
         let cursor = async || page.attribute("[data-testid=spacetime]", "data-aim").await;
@@ -284,13 +284,13 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
         let sizes = "
             const box = (name) => document.querySelector(name).getBoundingClientRect();
             return [Math.round(box('.panels').height), Math.round(box('#panel').width)];";
-        let before: (f64, f64) = page.evaluate(sizes, vec![]).await?;
+        let (old_height, old_width): (f64, f64) = page.evaluate(sizes, vec![]).await?;
         for (splitter, key) in [("upper", Key::Up), ("upper", Key::Up), ("between", Key::Left)] {
             let focus = format!("document.querySelector('[data-testid=splitter-{splitter}]').focus()");
             page.evaluate::<Option<bool>>(&focus, vec![]).await?;
             page.press(&[key]).await?;
         }
-        let larger = |(height, width): (f64, f64)| height > before.0 + 40.0 && width < before.1 - 20.0;
+        let larger = |(height, width): (f64, f64)| height > old_height + 40.0 && width < old_width - 20.0;
         let after = page
             .wait_for("other sizes", async || Ok(Some(page.evaluate(sizes, vec![]).await?).filter(|now| larger(*now))))
             .await?;
@@ -337,12 +337,12 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
     visit("the_default_scenario_goes_to_five_thousand_workers", async |page| {
         page.open_and_pause().await?;
         ensure!(page.text("field").await?.is_none(), "eight workers are cards");
-        let set = "
+        let set_slider = "
             const slider = document.querySelector('[data-testid=scale-slider]');
             slider.value = arguments[0];
             slider.dispatchEvent(new Event('change', { bubbles: true }));
             return slider.max;";
-        let slider_max: String = page.evaluate(set, vec![json!("4")]).await?;
+        let slider_max: String = page.evaluate(set_slider, vec![json!("4")]).await?;
         page.wait_for("a map of a hundred", async || {
             Ok(page
                 .attribute("[data-testid=field]", "data-count")
@@ -376,7 +376,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
 
         page.wait_for("the slider", async || {
             let script = format!(
-                "if (!document.querySelector('[data-testid=scale-slider]')) return null; {set}"
+                "if (!document.querySelector('[data-testid=scale-slider]')) return null; {set_slider}"
             );
             page.evaluate::<Option<String>>(&script, vec![json!(slider_max)]).await
         })

@@ -91,9 +91,8 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         .await
 }
 
-/// Script that lists anything that overflows the window and any button with clipped text.
-/// Horizontally scrolling strips are exempt.
-const CUT_OFF: &str = r#"
+/// Script that lists controls and headings that overflow the window, buttons with clipped text, and a page or cluster view that does not fit. Scrolling strips, charts and tables are exempt.
+/*>>FIND_CLIPPED_SCRIPT*/ const CUT_OFF: &str = r#"
 const found = [];
 const tell = (one) => `${one.dataset.testid ?? one.className} ${one.textContent.trim().slice(0, 30)}`;
 if (document.documentElement.scrollWidth > innerWidth) found.push(`the page is ${document.documentElement.scrollWidth} px wide`);
@@ -116,7 +115,7 @@ return found;"#;
 /// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label or card
 /// where there is one. Chart marks are exempt, because their size represents data and adjacent
 /// lists offer the same items.
-const TARGETS: &str = r#"
+/*>>FIND_SMALL_TARGETS_SCRIPT*/ const TARGETS: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
 for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option]")) {
@@ -140,14 +139,14 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
         // Use a virtual clock, because late frames also increase that distance, and the number of
         // messages in flight varies over time.
         page.virtual_clock(16).await?;
-        let (travelling, marks) = steps(page, "no-preference").await?;
-        ensure!(marks > 200 && 2 * travelling > marks, "{travelling} small steps of {marks} marks");
+        let (small_steps, marks) = steps(page, "no-preference").await?;
+        ensure!(marks > 200 && 2 * small_steps > marks, "{small_steps} small steps of {marks} marks");
         // Allow a few small steps, because a mark reused for another message on the same route may
         // land near its old position.
-        let (travelling, marks) = steps(page, "reduce").await?;
+        let (small_steps, marks) = steps(page, "reduce").await?;
         ensure!(
-            marks > 200 && 50 * travelling < marks,
-            "{travelling} small steps of {marks} marks"
+            marks > 200 && 50 * small_steps < marks,
+            "{small_steps} small steps of {marks} marks"
         );
         Ok(())
     })
@@ -156,7 +155,7 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
 
 /// Returns how often a message mark moved slightly between two frames, and how many marks were
 /// observed.
-async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
+/*>>count_small_steps*/ async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": motion }] });
     page.chromium("Emulation.setEmulatedMedia", features).await?;
     page.open_at("playground", Time(2_000_000)).await?;
@@ -168,7 +167,7 @@ async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
 
 /// Script that counts small steps, in which a mark keeps its class and moves a few pixels. A mark
 /// reused for another message jumps further.
-const STEPS: &str = r##"
+/*>>COUNT_SMALL_STEPS_SCRIPT*/ const STEPS: &str = r##"
 const done = arguments[arguments.length - 1];
 const last = new Map();
 let [steps, marks, frames] = [0, 0, 0];

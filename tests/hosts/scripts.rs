@@ -11,7 +11,7 @@ const SCENARIO: &str = "version: 1
 nodes: [{count: 3}]
 workload: [{arrivals: {poisson: {rate: 4}}, service: {exponential: {mean: 1s}}, limit: 60}]";
 
-const STATEFUL: &str = "let heat = #{};
+/*>>STATEFUL_BALANCER*/ const STATEFUL: &str = "let heat = #{};
 fn pick(task, nodes) {
     let rated = [];
     for node in nodes { rated.push([(heat[node.name] ?? 0.0) + ln(1.0 + random()), node]); }
@@ -22,7 +22,7 @@ fn pick(task, nodes) {
 
 /// Faulty statements for line 4 of a queue policy's script, which is reached from the task with ID
 /// 5 on.
-const MISTAKES: [&str; 21] = [
+/*>>FAULTY_STATEMENTS*/ const MISTAKES: [&str; 21] = [
     "loop {}",
     "let n = 0; while n >= 0 { n += 1; }",
     "key(task, now)",
@@ -46,14 +46,14 @@ const MISTAKES: [&str; 21] = [
     r#"import "file" as file;"#,
 ];
 
-fn scripted(role: Role, source: &str) -> Scenario {
+/*>>scenario_with_script*/ fn scripted(role: Role, source: &str) -> Scenario {
     switchyard_script::install();
     Scenario::parse(SCENARIO).expect("it is sound").scripted(role, Script::new(source))
 }
 
 /// Returns the error of a script. A runtime error is prefixed with the number of the event before
 /// which it stopped the run.
-fn error(role: Role, source: &str) -> String {
+/*>>script_error*/ fn error(role: Role, source: &str) -> String {
     let mut session = Session::new(scripted(role, source)).expect("it is sound");
     if let Err(fault) = sliders(role, &Script::new(source)) {
         return fault.to_string();

@@ -28,7 +28,7 @@ const NO_SPARE_PROCESSES: &str =
 static IDLE: Mutex<Vec<PooledBrowser>> = Mutex::new(Vec::new());
 
 /// The runtime for the connections to the drivers, which outlive the runtime of any one test.
-static CONNECTIONS: LazyLock<Runtime> = LazyLock::new(|| {
+/*>>DRIVER_RUNTIME*/ static CONNECTIONS: LazyLock<Runtime> = LazyLock::new(|| {
     Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts")
 });
 
@@ -71,7 +71,7 @@ impl PooledBrowser {
 
     /// Closes every tab, and with it the emulations and scripts that were set for it, and returns
     /// the browser to the pool.
-    pub async fn give_back(self) -> Result<()> {
+    /*>>return_to_pool*/ pub async fn give_back(self) -> Result<()> {
         let used = self.client.windows().await?;
         let blank = self.client.new_window(true).await?.handle;
         for tab in used {

@@ -40,12 +40,12 @@ pub struct Page {
 
 /// Serves the site and runs `test` in a pooled browser. Errors or warnings in the browser's console
 /// fail the test. On failure, a screenshot is saved as `target/e2e/<name>.png`.
-pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
+/*>>with_page*/ pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     visit_under(name, "", test).await
 }
 
 /// Runs `test` like [`visit`], with the site served under the path `base`, such as `switchyard/`.
-pub async fn visit_under(
+/*>>with_page_under*/ pub async fn visit_under(
     name: &str,
     base: &str,
     test: impl AsyncFnOnce(&Page) -> Result<()>,
@@ -61,7 +61,7 @@ pub async fn visit_under(
 }
 
 /// Runs `test` like [`visit`], against a site that is already served at `address`.
-pub async fn visit_at(
+/*>>with_page_at*/ pub async fn visit_at(
     name: &str,
     address: String,
     test: impl AsyncFnOnce(&Page) -> Result<()>,
@@ -96,7 +96,7 @@ impl Page {
 
     /// Takes a browser from the pool and clears its data for `address`, because an earlier test's
     /// server may have used the same port.
-    async fn fresh(address: String) -> Result<Self> {
+    /*>>from_pool*/ async fn fresh(address: String) -> Result<Self> {
         let browser = PooledBrowser::take().await?;
         let origin = url::Url::parse(&address)?.origin().ascii_serialization();
         let page = Self::new(browser.client.clone(), address);
@@ -146,7 +146,7 @@ impl Page {
     }
 
     /// Opens another browser on the same site, with separate storage.
-    pub async fn another(&self) -> Result<Self> {
+    /*>>open_another_browser*/ pub async fn another(&self) -> Result<Self> {
         let other = Self::fresh(self.address.clone()).await?;
         self.borrowed.borrow_mut().append(&mut other.borrowed.borrow_mut());
         Ok(other)
@@ -154,7 +154,7 @@ impl Page {
 
     /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by
     /// `step_ms`, up to the time that [`Page::grant_time`] allows.
-    pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
+    /*>>install_virtual_clock*/ pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
         self.add_init_script(&format!(
             "const STEP = {step_ms};\n{}",
             include_str!("harness/clock.js")
@@ -226,7 +226,7 @@ impl Page {
     }
 
     /// Sends a Chrome DevTools Protocol command.
-    pub async fn chromium(&self, command: &str, parameters: Value) -> Result<Value> {
+    /*>>devtools_command*/ pub async fn chromium(&self, command: &str, parameters: Value) -> Result<Value> {
         let body = json!({ "cmd": command, "params": parameters });
         Ok(self.client.issue_cmd(VendorCommand { path: "goog/cdp/execute", body }).await?)
     }
@@ -298,7 +298,7 @@ pub fn free_port() -> Result<u16> {
 }
 
 /// A child process that runs during a test and is killed on drop.
-pub struct Background(Child);
+/*>>BackgroundProcess*/ pub struct Background(Child);
 
 impl Background {
     /// Starts the command without waiting for it.
@@ -331,13 +331,13 @@ impl Drop for Background {
 }
 
 /// Returns the workspace's root directory.
-pub fn root() -> Result<PathBuf> {
+/*>>workspace_root*/ pub fn root() -> Result<PathBuf> {
     let tests = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     Ok(tests.parent().context("the tests lie in the workspace")?.to_owned())
 }
 
 /// Creates and returns `target/e2e`, the folder for the tests' temporary files.
-pub fn scratch() -> Result<PathBuf> {
+/*>>scratch_dir*/ pub fn scratch() -> Result<PathBuf> {
     let folder = root()?.join("target/e2e");
     fs::create_dir_all(&folder)?;
     Ok(folder)
@@ -345,7 +345,7 @@ pub fn scratch() -> Result<PathBuf> {
 
 /// Copies the site `dist` to the path `base` inside the scratch folder `name`, and returns that
 /// folder.
-pub fn copy_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
+/*>>copy_site_under*/ pub fn copy_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
     let folder = scratch()?.join(name);
     let inner = folder.join(base);
     if folder.is_dir() {

@@ -35,7 +35,7 @@ pub struct PageSnapshot {
 
 /// A worker's card.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct Worker {
+/*>>WorkerCard*/ pub struct Worker {
     /// The worker's name, such as `w1`.
     pub name: String,
     /// The worker's health, such as `crashed`.
@@ -111,7 +111,7 @@ impl PageSnapshot {
     }
 
     /// Returns the number of tasks in `state`, or an error if it is not displayed.
-    pub fn count(&self, state: &str) -> Result<u32> {
+    /*>>task_count*/ pub fn count(&self, state: &str) -> Result<u32> {
         self.tally
             .get(state)
             .copied()
@@ -198,7 +198,7 @@ impl Page {
     }
 
     /// Starts or pauses playback. A short run may end before the test sees it play.
-    pub async fn play(&self, playing: bool) -> Result<()> {
+    /*>>set_playing*/ pub async fn play(&self, playing: bool) -> Result<()> {
         let before = self.snapshot().await?;
         if before.playing != playing {
             self.click("play").await?;
@@ -342,7 +342,7 @@ impl Page {
         Ok(self.client.perform_actions(pressed).await?)
     }
 
-    /// Presses `-` or `+` until the speed is as wanted, such as `1/10×`.
+    /// Presses `key`, which is `-` or `+`, until the displayed speed is `wanted`, such as `1/10×`.
     pub async fn set_speed(&self, key: &str, wanted: &str) -> Result<()> {
         self.wait_for(wanted, async || {
             if self.text("speed").await?.as_deref() == Some(wanted) {
@@ -356,7 +356,7 @@ impl Page {
 
     /// Clicks the timeline at the fraction `share` of its width, and waits until the page shows
     /// that time.
-    pub async fn scrub(&self, share: f64) -> Result<PageSnapshot> {
+    /*>>click_timeline*/ pub async fn scrub(&self, share: f64) -> Result<PageSnapshot> {
         let scrubber = self.find("scrubber").await?;
         let (left, _, width, _) = scrubber.rectangle().await?;
         let max_ms: f64 =
@@ -370,17 +370,17 @@ impl Page {
             .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
         self.client.perform_actions(clicks).await?;
         let wanted = share * max_ms / 1e3;
-        let pixel = max_ms / 1e3 / width;
+        let seconds_per_pixel = max_ms / 1e3 / width;
         let description = format!(
             "a click at {} of {width} pixels from {left} to lead to {wanted} s",
             width * share
         );
-        let near = |snapshot: &PageSnapshot| (snapshot.seconds() - wanted).abs() <= 2.0 * pixel;
+        let near = |snapshot: &PageSnapshot| (snapshot.seconds() - wanted).abs() <= 2.0 * seconds_per_pixel;
         self.wait_for(&description, async || Ok(Some(self.snapshot().await?).filter(near))).await
     }
 
     /// Selects the option `value` in the `<select>` with the test id `id`.
-    pub async fn choose(&self, id: &str, value: &str) -> Result<()> {
+    /*>>select_option*/ pub async fn choose(&self, id: &str, value: &str) -> Result<()> {
         let chosen = async || Ok(self.find(id).await?.select_by_value(value).await.ok());
         self.wait_for(&format!("{id} to take {value}"), chosen).await
     }
@@ -401,7 +401,7 @@ impl Page {
     }
 
     /// Returns the past events in the events panel whose text contains `phrase`.
-    pub async fn events(&self, phrase: &str) -> Result<Vec<String>> {
+    /*>>events_containing*/ pub async fn events(&self, phrase: &str) -> Result<Vec<String>> {
         if self.text("event-filter").await?.is_none() {
             self.click("tab-events").await?;
         }
@@ -415,7 +415,7 @@ impl Page {
     }
 
     /// Waits for an event whose text contains `phrase`.
-    pub async fn event(&self, phrase: &str) -> Result<String> {
+    /*>>wait_for_event*/ pub async fn event(&self, phrase: &str) -> Result<String> {
         self.wait_for(&format!("the event {phrase:?}"), async || {
             Ok(self.events(phrase).await?.pop())
         })
@@ -423,7 +423,7 @@ impl Page {
     }
 
     /// Waits until the URL encodes the displayed time, and returns the decoded link.
-    pub async fn link(&self) -> Result<Link> {
+    /*>>current_link*/ pub async fn link(&self) -> Result<Link> {
         self.wait_for("the address to be about this moment", async || {
             let address = self.client.current_url().await?;
             let Ok(link) = link::decode(address.as_str()) else { return Ok(None) };

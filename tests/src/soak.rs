@@ -75,6 +75,7 @@ impl Report {
 impl Trial {
     /// Returns a trial without a deliberate bug for every protocol.
     pub fn all() -> impl Iterator<Item = Self> {
+        // The first entry is the control plane without replication.
         Consensus::TABLE[1..].iter().map(|entry| Self { protocol: entry.key, mistake: None })
     }
 
@@ -88,7 +89,7 @@ impl Trial {
 
     /// Returns the control plane's configuration as YAML, with those of `params` that the protocol
     /// supports.
-    fn control(self, params: &[(&str, &str)]) -> String {
+    /*>>control_yaml*/ fn control(self, params: &[(&str, &str)]) -> String {
         let supported =
             ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
         // Faults make a clock wrong by up to a quarter, and a lease has to allow for that.
@@ -166,13 +167,16 @@ impl Trial {
         let mut world = world(scenario);
         while world.violation().is_none() && world.step(&mut ()) {}
         let violation = world.violation()?.invariant;
-        self.mistake?.1.contains(&violation).then_some((violation, world.now()))
+        let (_, expected) = self.mistake?;
+expected.contains(&violation).then_some((violation, world.now()))
     }
 
     /// Returns the first seed whose storm exposes the deliberate bug, with the violated invariant.
     pub fn find_violating_seed(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
         seeds
-            .find_map(|seed| Some((seed, self.expected_violation(&storm::scenario(self, seed))?.0)))
+            .find_map(|seed| {
+let (invariant, _) = self.expected_violation(&storm::scenario(self, seed))?;
+Some((seed, invariant)) })
     }
 
     /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate
@@ -194,6 +198,7 @@ impl Trial {
                 }
             }
             if scenario.script.len() == steps {
+                // End the run at the first multiple of 100 ms after the violation.
                 let until = self
                     .expected_violation(&scenario)
                     .map(|(_, at)| Time((at.0 + 1).next_multiple_of(100_000)));
@@ -204,7 +209,7 @@ impl Trial {
 }
 
 /// Runs `seeds` on all cores. The result is `None` for a seed that panics.
-fn each_seed<T: Send>(
+/*>>run_seeds_in_parallel*/ fn each_seed<T: Send>(
     seeds: Range<u64>,
     run: impl Fn(u64) -> T + Sync + panic::RefUnwindSafe,
     on_seed_done: impl Fn() + Sync,
@@ -229,7 +234,7 @@ fn each_seed<T: Send>(
 
 /// Runs `seeds`, each of which returns the coverage goals it reached or an error. Each of `goals`
 /// must be reached by some seed.
-fn report(
+/*>>run_and_report*/ fn report(
     seeds: Range<u64>,
     goals: &[&'static str],
     run: fn(u64) -> Result<Vec<&'static str>, String>,
@@ -254,10 +259,10 @@ fn one_of(rng: &mut Rng, choices: &'static str) -> &'static str {
     choices[rng.below(choices.len() as u64) as usize]
 }
 
-fn any_policy<F: Family>(rng: &mut Rng) -> &'static str {
+/*>>random_policy_key*/ fn any_policy<F: Family>(rng: &mut Rng) -> &'static str {
     F::TABLE[rng.below(F::TABLE.len() as u64) as usize].key
 }
 
-fn world(scenario: &Scenario) -> World {
+/*>>build_world*/ fn world(scenario: &Scenario) -> World {
     World::new(scenario).expect("the scenario is sound")
 }

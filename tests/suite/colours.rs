@@ -48,7 +48,7 @@ const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
 type Theme = BTreeMap<&'static str, &'static str>;
 
 /// Returns the design tokens (CSS custom properties) in the block of `selector`.
-fn block(selector: &str) -> Theme {
+/*>>tokens_in_block*/ fn block(selector: &str) -> Theme {
     let (_, after) =
         TOKENS.split_once(&format!("{selector} {{")).unwrap_or_else(|| panic!("no {selector}"));
     let body = after.split_once('}').expect("a block ends").0;

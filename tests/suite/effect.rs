@@ -22,14 +22,14 @@ use switchyard::scenario::RunConfig;
 enum Finding {
     /// The context has no part to which the field belongs.
     Absent,
-    /// No value was accepted, for this reason.
+    /// No value could be compared, because the parser or the run failed for this reason.
     Refused(String),
-    /// Each accepted value had a note.
+    /// Each accepted value, or the value that it was compared with, had a no-effect warning.
     Noted,
     /// A value was accepted without a note, and changed nothing.
     Ignored,
     Effective,
-    /// A value with this note changed the run.
+    /// A value changed the run although it had this no-effect warning.
     FalseNote(String),
 }
 

@@ -54,7 +54,7 @@ fn every_figure() -> impl Iterator<Item = (String, String)> {
     })
 }
 
-fn file(name: &str) -> PathBuf {
+/*>>golden_path*/ fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/figures").join(name)
 }
 
@@ -151,7 +151,7 @@ fn text_lies_within_the_figure() {
 
 /// Draws a scenario's picture with its caption and description, before and after user inputs, and
 /// for a sample of the values of its adjustable parameter (`knob`).
-fn try_picture(scenario: Scenario) {
+/*>>check_picture_renders*/ fn try_picture(scenario: Scenario) {
     const INPUTS: [&str; 8] = [
         "add_node: {cpu: 3}",
         "crash: NODE",

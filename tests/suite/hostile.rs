@@ -25,7 +25,7 @@ use switchyard_picture::embed::host_messages::{self, HostCommand};
 use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
-/// The time up to which a run is simulated. The scenario matters most at the start.
+/// The latest time at which a link or an embedded figure is opened. The scenario matters most at the start.
 const RUN_LIMIT: Time = Time(50_000);
 /// The limit on the length of an error message, in characters.
 const MAX_ERROR_CHARS: usize = 1_000;
@@ -72,7 +72,7 @@ fn run_cases<S: Strategy>(
 }
 
 /// Checks that `error` is a readable message, and returns `Outcome::Refused`.
-fn refused(error: &str) -> Result<Outcome, TestCaseError> {
+/*>>check_refusal*/ fn refused(error: &str) -> Result<Outcome, TestCaseError> {
     let is_printable = error.chars().all(|ch| ch == '\n' || !ch.is_control());
     prop_assert!(!error.trim().is_empty(), "{:?}", error);
     prop_assert!(error.chars().count() < MAX_ERROR_CHARS, "{:?}", error);

@@ -60,7 +60,7 @@ fn every_kind_of_cycle_is_detected() {
     assert_eq!(violations_with("low/b", "use super::helper;"), ["a cycle in low: a, b, self"]);
 }
 
-fn read(folder: &str) -> Sources {
+/*>>read_sources*/ fn read(folder: &str) -> Sources {
     fn walk(folder: &Path, parent: &[String], sources: &mut Sources) {
         for entry in fs::read_dir(folder).expect("a folder of sources") {
             let path = entry.expect("a listed file").path();
@@ -111,11 +111,11 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     for (folder, mut edges) in folders {
         // An edge without a predecessor or without a successor is not part of a cycle.
         while let Some(&dead_end) = edges.iter().find(|(from, to)| {
-            edges.iter().all(|edge| edge.1 != *from) || edges.iter().all(|edge| edge.0 != *to)
+            edges.iter().all(|(_, target)| target != from) || edges.iter().all(|(source, _)| source != to)
         }) {
             edges.remove(&dead_end);
         }
-        let members = Vec::from_iter(edges.iter().map(|edge| edge.0).collect::<BTreeSet<_>>());
+        let members = Vec::from_iter(edges.iter().map(|(source, _)| *source).collect::<BTreeSet<_>>());
         violations.extend(
             (!members.is_empty())
                 .then(|| format!("a cycle in {}: {}", folder.join("::"), members.join(", "))),

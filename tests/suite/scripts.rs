@@ -33,9 +33,8 @@ fn events(scenario: &Scenario) -> Vec<Value> {
     events.0
 }
 
-/// Asserts that the scripted and built-in `policies` emit the same events on every suitable
-/// scenario, and returns the number of those scenarios.
-fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> bool) -> usize {
+/// Asserts that the scripted and built-in `policies` begin with the same events on every suitable scenario, and returns the number of those scenarios.
+/*>>assert_same_events*/ fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> bool) -> usize {
     switchyard_script::install();
     let scenarios =
         SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));

@@ -50,11 +50,11 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     if violations.is_empty() { Ok(applied) } else { Err(violations.join("; ")) }
 }
 
-/// Runs these seeds on all cores. Every law has to apply to one of them.
+/// Runs `seeds` on all cores. A law that applies to none of them is reported as a missed coverage goal.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     let names =
-        conservation::LAWS.iter().map(|law| law.0).chain(equivalence::LAWS.iter().map(|law| law.0));
-    let names = names.chain(tiers::LAWS.iter().map(|law| law.0));
+        conservation::LAWS.iter().map(|(name, _)| *name).chain(equivalence::LAWS.iter().map(|(name, _)| *name));
+    let names = names.chain(tiers::LAWS.iter().map(|(name, _)| *name));
     report(seeds, &names.collect::<Vec<_>>(), run, on_seed_done)
 }
 

@@ -4,8 +4,7 @@
 //! keep its leader. A run with faults has to recover while its load continues, even if a minority
 //! of the control nodes stays faulty (`checks`).
 //!
-//! The checks only read the world, so `switchyard run` on the scenario of a seed shows the same
-//! run.
+//! The checks do not alter the run, so `switchyard run` on the scenario of a seed shows the same run.
 
 mod checks;
 mod faults;
@@ -39,7 +38,7 @@ impl Case {
         format!("{}{}", self.system.to_yaml(), self.faults.to_yaml())
     }
 
-    /// Returns the time at which the last temporary fault ends.
+    /// Returns the time by which all temporary faults have ended, or zero if there are none.
     pub fn faults_end(&self) -> Time {
         Time(self.faults.end)
     }

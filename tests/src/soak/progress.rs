@@ -17,10 +17,10 @@ use switchyard::scenario::Scenario;
 pub const NAME: &str = "progress";
 
 /// The time in seconds at which the random arrivals end.
-const ARRIVALS: u64 = 12;
+/*>>ARRIVALS_END_SECS*/ const ARRIVALS: u64 = 12;
 /// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late
 /// binding completes 8 per second on a slow network.
-const DRAIN: u64 = 1_500;
+/*>>DRAIN_SECS*/ const DRAIN: u64 = 1_500;
 /// The step limit. Exceeding it indicates a flood of messages.
 const STEPS_MAX: u64 = 30_000_000;
 
@@ -31,8 +31,7 @@ const DETECTORS: &str =
 const FAULT_RATES: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
     |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
 
-/// The coverage goals: every feature must be enabled for some seed, and every exemption must be
-/// needed for one.
+/// The coverage goals: each listed feature must be enabled for some seed, and every exemption must be needed for one.
 const COVERAGE_GOALS: [&str; 12] = [
     "containers",
     "an autoscaler",
@@ -90,8 +89,8 @@ impl ScenarioBuilder {
         is_enabled
     }
 
-    /// Picks a control plane and returns its number of nodes.
-    fn control(&mut self) -> u64 {
+    /// Picks a control plane and returns its number of nodes, or 0 if it is not replicated.
+    /*>>add_control_plane*/ fn control(&mut self) -> u64 {
         let Some(trial) =
             Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize)
         else {
@@ -113,7 +112,7 @@ impl ScenarioBuilder {
         nodes.parse().expect("it is a number")
     }
 
-    fn policies(&mut self) {
+    /*>>add_policies*/ fn policies(&mut self) {
         let binding = if self.is_late_binding { "late" } else { "early" };
         line!(
             self.policies,
@@ -129,7 +128,7 @@ impl ScenarioBuilder {
         }
     }
 
-    fn workload(&mut self) {
+    /*>>add_workload*/ fn workload(&mut self) {
         let extra_keys =
             self.pick("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
         line!(
@@ -173,7 +172,7 @@ impl ScenarioBuilder {
 
     /// Adds containers that fill whole workers for a while, but finally leave enough capacity for
     /// every task.
-    fn containers(&mut self) {
+    /*>>add_containers*/ fn containers(&mut self) {
         // A read goes only to the holders of its shard, so the last container must not fill one.
         let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
         let cpu = self.pick(cpus);
@@ -211,7 +210,7 @@ impl ScenarioBuilder {
         }
     }
 
-    fn shards(&mut self) {
+    /*>>add_shards*/ fn shards(&mut self) {
         let replicas = self.pick("1|2");
         let partitioner = self.pick("rendezvous|jump|ring|ranges|modulo");
         let data = format!(
@@ -221,7 +220,7 @@ impl ScenarioBuilder {
         line!(self.script, "  - {{at: 2200ms, add_node: {{cpu: 2}}}}");
     }
 
-    fn gangs(&mut self) {
+    /*>>add_gangs*/ fn gangs(&mut self) {
         let gangs = self.pick("backfill|strict|skip|one_by_one");
         if gangs == "one_by_one" {
             self.exemptions.push((Cause::GangDeadlock, GANG_DEADLOCK));
@@ -248,7 +247,7 @@ impl ScenarioBuilder {
         }
     }
 
-    fn faults(&mut self, controls: u64) {
+    /*>>add_faults*/ fn faults(&mut self, control_nodes: u64) {
         if self.maybe_enable("a failure detector", 2) || self.features.contains(&"shards") {
             line!(self.policies, "  detect: {}", self.pick(DETECTORS));
             if self.maybe_enable("a worker lost for good", 2) {
@@ -261,7 +260,7 @@ impl ScenarioBuilder {
         }
         if self.maybe_enable("random faults", 2) {
             line!(self.sections, "faults: {{random: {}, until: 10s}}", self.pick(FAULT_RATES));
-        } else if controls > 0 && self.maybe_enable("an outage", 2) {
+        } else if control_nodes > 0 && self.maybe_enable("an outage", 2) {
             self.faults_end = self
                 .faults_end
                 .max(if self.maybe_enable("an outage of a minute", 4) { 62 } else { 12 });
@@ -271,9 +270,9 @@ impl ScenarioBuilder {
                 ("fill_disk", "free_disk"),
                 ("isolate", "heal"),
             ][self.rng.below(4) as usize];
-            let first = self.rng.below(controls);
+            let first = self.rng.below(control_nodes);
             for node in
-                (0..=controls / 2).map(|offset| format!("n{}", (first + offset) % controls + 1))
+                (0..=control_nodes / 2).map(|offset| format!("n{}", (first + offset) % control_nodes + 1))
             {
                 let repair_target = if repair == "heal" { "all" } else { &node };
                 line!(
@@ -303,7 +302,7 @@ impl ScenarioBuilder {
             features,
             exemptions,
         };
-        let controls = builder.control();
+        let control_nodes = builder.control();
         builder.policies();
         builder.workload();
         if !is_late_binding && builder.maybe_enable("shards", 4) {
@@ -315,7 +314,7 @@ impl ScenarioBuilder {
         if is_late_binding && builder.maybe_enable("gangs", 2) {
             builder.gangs();
         }
-        builder.faults(controls);
+        builder.faults(control_nodes);
         let network = builder.pick(NETWORKS);
         let Self { workload, script, policies, sections, faults_end, .. } = &builder;
         let script = if script.is_empty() { String::new() } else { format!("script:\n{script}") };

@@ -26,8 +26,8 @@ const RETRIES: &str =
     "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
 const BUDGETS: &str = "{finagle_budget: {reserve: 0.3}}|grpc_budget|{envoy_budget: {minimum: 1}}";
 const BREAKERS: &str = "{circuit_breaker: {size: 6, wait: 500ms, trials: 2}}|{consecutive_breaker: {failures: 3, wait: 500ms}}";
-const LIMITS: &str = "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
-const RATES: &str = "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
+/*>>CONCURRENCY_LIMITERS*/ const LIMITS: &str = "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
+/*>>RATE_LIMITERS*/ const RATES: &str = "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
 const SHEDDERS: &str = "{queue_length: {limit: 6}}|{red: {weight: 0.5, min: 2, max: 8}}|codel|{priority_shedding: {limit: 8}}";
 const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_accrual: {heartbeat: 200ms, pause: 0}}\
     |{chen: {heartbeat: 200ms}}|{swim: {period: 300ms, suspicion: 2}}|{gossip: {period: 150ms, fail: 2s}}";
@@ -124,7 +124,8 @@ struct Auditor {
 impl Sink for Auditor {
     fn emit(&mut self, event: Event, _: &[Candidate]) {
         if let Some(Incident::RequestFailed { reason, .. }) = event.kind.incident() {
-            self.goals_reached.insert(Failure::ALL[reason as usize].1);
+            let (_, name) = Failure::ALL[reason as usize];
+self.goals_reached.insert(name);
         }
         let is_consistent = match (&event.kind, event.kind.incident()) {
             (EventKind::TaskArrived { task, .. }, _) => self.tasks.insert(*task),
@@ -160,7 +161,8 @@ fn run(seed: u64) -> Auditor {
     loop {
         let view = world.metrics().resilience.expect("the scenario has it");
         let open = (&auditor.tasks, &auditor.requests, view.clients.unwrap_or_default().abandoned);
-        if open.0.is_empty() && open.1.is_empty() && open.2.is_empty() {
+        let (tasks, requests, abandoned) = &open;
+if tasks.is_empty() && requests.is_empty() && abandoned.is_empty() {
             auditor.goals_reached.extend(
                 view.healing
                     .unwrap_or_default()
@@ -181,7 +183,7 @@ fn run(seed: u64) -> Auditor {
     }
 }
 
-/// Runs these seeds on all cores. Every reason of a failure and every remedy has to occur in some.
+/// Runs `seeds` on all cores. The coverage goals are every reason for which a request fails, and every healing action.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     let goals = Failure::ALL
         .map(|(_, name)| (name, 0))

@@ -8,7 +8,7 @@ use switchyard::trace::{Candidate, Event, EventKind, Sink};
 const STALE_ORDER_REFUSED: &str = "an order of a deposed leader refused by a worker";
 const STALE_REPORT_REFUSED: &str = "a report of an outdated attempt refused";
 const OPEN_TASKS_TAKEN_OVER: &str = "a new leader taking over tasks that are not done";
-const SCHEDULER: [&str; 3] = [STALE_ORDER_REFUSED, STALE_REPORT_REFUSED, OPEN_TASKS_TAKEN_OVER];
+/*>>SCHEDULER_GOALS*/ const SCHEDULER: [&str; 3] = [STALE_ORDER_REFUSED, STALE_REPORT_REFUSED, OPEN_TASKS_TAKEN_OVER];
 
 const SPLIT_VOTE: &str = "a split vote";
 const LOG_TRUNCATED: &str = "a log cut back";
@@ -19,7 +19,7 @@ const QUORUM_LOST: &str = "a leader without a quorum stepping down";
 const HIGHER_TERM_SEEN: &str = "a leader overtaken by a higher term";
 const JOINT_ELECTION: &str = "a leader elected in a joint configuration";
 const MEMBERSHIP_REVERTED: &str = "a change of the members taken back";
-const RAFT: [&str; 9] = [
+/*>>RAFT_GOALS*/ const RAFT: [&str; 9] = [
     SPLIT_VOTE,
     LOG_TRUNCATED,
     SNAPSHOT_INSTALLED,

@@ -19,10 +19,10 @@ pub struct Field {
     /// all items.
     pub path: String,
     /// The depths of the keys that exclude their siblings, such as a policy's.
-    pub choices: Vec<usize>,
+    /*>>exclusive_key_depths*/ pub choices: Vec<usize>,
     pub values: Vec<Value>,
     /// The name of the field's type, if that type is expanded elsewhere.
-    pub shared: Option<String>,
+    /*>>shared_type*/ pub shared: Option<String>,
 }
 
 impl Field {
@@ -94,7 +94,7 @@ pub fn all() -> Vec<Field> {
 
 impl<'a> Walk<'a> {
     /// Adds sample values that `schema` allows to `field`, and queues its nested fields.
-    fn describe(&mut self, field: &mut Field, schema: &'a Value, is_choice: bool) {
+    /*>>visit_schema*/ fn describe(&mut self, field: &mut Field, schema: &'a Value, is_choice: bool) {
         if let Some(name) =
             schema["$ref"].as_str().and_then(|target| target.strip_prefix("#/$defs/"))
         {
@@ -138,7 +138,7 @@ impl<'a> Walk<'a> {
     }
 }
 
-fn has_parts(schema: &Value) -> bool {
+/*>>has_properties*/ fn has_parts(schema: &Value) -> bool {
     let alternatives =
         ["anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
     schema["properties"].is_object() || alternatives.flatten().any(has_parts)

@@ -29,7 +29,7 @@ impl Sink for Behaviour {
 
 /// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the
 /// nodes of its containers.
-pub fn outcome(config: &RunConfig) -> Result<u64, String> {
+/*>>behaviour_hash*/ pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut behaviour = Behaviour::default();
     if !world.run_some(Time::NEVER, STEPS_MAX, &mut behaviour) {

@@ -83,9 +83,7 @@ impl Catalog {
         matching
     }
 
-    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`,
-    /// and otherwise that of its most specific situation. A section such as `batch` is a context
-    /// itself.
+    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`, and otherwise the first of its most specific situation, or else `early`. A section such as `batch` is a context itself.
     pub fn contexts(&self, field: &Field) -> Vec<&str> {
         if self.everywhere.iter().any(|path| field.is_within(path)) {
             return self.contexts.keys().map(String::as_str).collect();
@@ -122,7 +120,7 @@ impl Catalog {
 
 /// Sets `field` to `value`, or only creates the maps that lead to it if `value` is `None`. Returns
 /// `false` if a list on the path lacks the indexed item.
-pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
+/*>>set_field*/ pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
     let keys = field.keys().collect::<Vec<_>>();
     let mut current = scenario;
     for (depth, key) in

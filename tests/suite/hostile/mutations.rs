@@ -30,7 +30,7 @@ const HOSTILE: [&str; 16] = [
 ];
 
 /// Generates one of the dangerous strings, an arbitrary string, or the two concatenated.
-pub fn hostile() -> impl Strategy<Value = String> {
+/*>>hostile_string*/ pub fn hostile() -> impl Strategy<Value = String> {
     let dangerous = || select(HOSTILE.map(str::to_owned).to_vec());
     prop_oneof![3 => dangerous(), 1 => any::<String>(), 1 => (dangerous(), any::<String>()).prop_map(|(prefix, suffix)| prefix + &suffix)]
 }
@@ -83,8 +83,7 @@ fn unexpected_value() -> impl Strategy<Value = Value> {
     prop_oneof![2 => select(edge_cases.to_vec()), 1 => hostile().prop_map(Value::String)]
 }
 
-/// Generates one of the `valid` JSON documents with one to three values replaced, removed or
-/// duplicated.
+/// Generates one of the `valid` JSON documents with one to three values replaced, removed or added.
 pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
     (select(valid), vec((0..4_u8, any::<Index>(), unexpected_value()), 1..4)).prop_map(
         |(mut content, changes)| {
@@ -97,7 +96,7 @@ pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
     )
 }
 
-fn count(value: &Value) -> usize {
+/*>>count_values*/ fn count(value: &Value) -> usize {
     1 + match value {
         Value::Array(items) => items.iter().map(count).sum(),
         Value::Object(fields) => fields.values().map(count).sum::<usize>(),
@@ -105,9 +104,8 @@ fn count(value: &Value) -> usize {
     }
 }
 
-/// Mutates the nested value at pre-order index `position`, which counts down and becomes
-/// `usize::MAX` once it is reached. Returns whether the caller must remove `value` from its parent.
-fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value) -> bool {
+/// Mutates the nested value at pre-order index `position`, which counts down and becomes `usize::MAX` once it is reached. `kind` 0 removes the value, 1 adds an item to a non-empty array or an object, and any other case replaces it. Returns whether the caller must remove `value` from its parent.
+/*>>mutate_at*/ fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value) -> bool {
     if *position == 0 {
         *position = usize::MAX;
         match (kind, &mut *value) {
@@ -154,13 +152,13 @@ fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value
 }
 
 /// Encodes `content` as a link that passes all checks of the link format.
-pub fn pack(format: &str, content: &str) -> String {
+/*>>encode_link*/ pub fn pack(format: &str, content: &str) -> String {
     let text = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(content.as_bytes(), 1));
     format!("{format}.{}.{text}", text.len())
 }
 
 /// Decodes the JSON content of a valid link.
-pub fn unpack(link: &str) -> Value {
+/*>>decode_link_content*/ pub fn unpack(link: &str) -> Value {
     let text = link.rsplit('.').next().expect("a link has parts");
     let packed = URL_SAFE_NO_PAD.decode(text).expect("it is a good link");
     let json = decompress_to_vec_zlib(&packed).expect("it is a good link");

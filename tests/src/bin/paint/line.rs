@@ -8,13 +8,13 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The number of bytes of one response that are sent before another connection gets a turn.
-const PACKET: usize = 4_096;
+/// The maximum number of bytes of one response that are sent before another connection gets a turn.
+/*>>PACKET_BYTES*/ const PACKET: usize = 4_096;
 
 /// A network link whose bandwidth all connections share.
 #[derive(Clone, Copy)]
 pub struct SlowLink {
-    pub megabits: f64,
+    /*>>megabits_per_second*/ pub megabits: f64,
     /// The delay added once per request, as on a keep-alive connection.
     pub round_trip: Duration,
 }
@@ -47,15 +47,15 @@ impl SlowLink {
         let to_server = server.try_clone()?;
         browser.set_nodelay(true)?;
         thread::spawn(move || self.forward_requests(from_browser, to_server));
-        let mut sent = Instant::now();
+        let mut due_at = Instant::now();
         while let length @ 1.. = server.read(&mut packet)? {
             let mut free_at = free_at.lock().expect("no holder panics");
-            // Count from the previous packet's due time, so that late wake-ups do not add up.
-            sent =
-                sent.max(*free_at) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
-            *free_at = sent;
+            // Count from the previous packet's due time, so that late wake-ups do not add up. A byte is 8e-6 megabits.
+            due_at =
+                due_at.max(*free_at) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
+            *free_at = due_at;
             drop(free_at);
-            thread::sleep(sent.saturating_duration_since(Instant::now()));
+            thread::sleep(due_at.saturating_duration_since(Instant::now()));
             browser.write_all(&packet[..length])?;
         }
         browser.shutdown(Shutdown::Both)

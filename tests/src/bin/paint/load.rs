@@ -29,7 +29,7 @@ const TASK_MS_MAX: f64 = 300.0;
 /// The timings of a visit in milliseconds. `still` and `running` count from the navigation, and
 /// `task` is the length of the longest task.
 #[derive(Deserialize)]
-struct Visit {
+/*>>VisitTimings*/ struct Visit {
     still: f64,
     running: f64,
     task: f64,
@@ -75,13 +75,13 @@ pub async fn measure_slow_links() -> Result<bool> {
             "\n{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits",
             link.megabits, link.round_trip
         );
-        let aims = [
+        let targets = [
             ("headline and still", STILL_MS_MAX),
             ("running", *running_ms_max),
             ("running on the second visit", REVISIT_MS_MAX),
             ("the longest task", TASK_MS_MAX),
         ];
-        for (index, (label, max)) in aims.into_iter().enumerate() {
+        for (index, (label, max)) in targets.into_iter().enumerate() {
             let mut times: Vec<_> = rows.iter().map(|row| row[index]).collect();
             let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(&mut times, q));
             all_met &= report_target(
@@ -93,7 +93,7 @@ pub async fn measure_slow_links() -> Result<bool> {
     Ok(all_met)
 }
 
-async fn visit(page: &Page, path: &str) -> Result<Visit> {
+/*>>measure_visit*/ async fn visit(page: &Page, path: &str) -> Result<Visit> {
     page.load(path).await?;
     page.evaluate::<()>("return window.running", Vec::new()).await?;
     page.evaluate::<()>("return navigator.serviceWorker.ready.then(() => {})", Vec::new()).await?;

@@ -24,19 +24,19 @@ use tokio::time::sleep;
 
 /// The number of alternations between the page and the baseline script.
 const ROUNDS: usize = 5;
-/// The length of one measurement, which starts after `SETTLE`.
+/// The length of one measurement, which starts after the warm-up.
 const MEASUREMENT_TIME: Duration = Duration::from_millis(2_500);
-const SETTLE: Duration = Duration::from_millis(800);
+/*>>WARM_UP_TIME*/ const SETTLE: Duration = Duration::from_millis(800);
 /// The size of the drawing area in the window that the tests use.
-const STAGE: (u32, u32) = (960, 560);
+/*>>DRAWING_SIZE*/ const STAGE: (u32, u32) = (960, 560);
 /// The maximum ratio of the page's script time per frame to that of plain SVG.
 const RATIO_MAX: f64 = 1.3;
 /// The minimum frame rate: 60 per second, minus the frames that a browser drops anyway.
-const FRAMES_MIN: f64 = 57.0;
+/*>>FRAME_RATE_MIN*/ const FRAMES_MIN: f64 = 57.0;
 /// The number of seeks with each panel open.
 const SEEKS: usize = 20;
 const SEEK_MS_MAX: f64 = 100.0;
-const MB_MAX: f64 = 200.0;
+/*>>MEMORY_MB_MAX*/ const MB_MAX: f64 = 200.0;
 
 /// Returns a scenario with `workers` workers. Each sends a heartbeat every second, which is in
 /// flight for about a fifth of that time.
@@ -56,7 +56,7 @@ workload: [{{class: work, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{ex
 }
 
 /// Returns the default scenario, extended to an hour.
-fn hour() -> Result<Scenario> {
+/*>>hour_long_scenario*/ fn hour() -> Result<Scenario> {
     let mut scenario = builtin::scenario("playground").context("it is built in")?;
     scenario.until = Some(Time(3_600_000_000));
     scenario.expect.clear();
@@ -65,7 +65,7 @@ fn hour() -> Result<Scenario> {
 
 /// Statistics of the script time per frame, and the frame rate.
 #[derive(Clone, Copy, Debug)]
-struct Frames {
+/*>>FrameStats*/ struct Frames {
     median_ms: f64,
     p95_ms: f64,
     mean_ms: f64,
@@ -73,11 +73,14 @@ struct Frames {
 }
 
 impl Frames {
+    /// Computes the statistics from each frame's timestamp and script time, in milliseconds.
     fn from_samples(frames: &[(f64, f64)]) -> Result<Self> {
         ensure!(frames.len() > 20, "there were {} frames", frames.len());
-        let mut script: Vec<_> = frames.iter().map(|frame| frame.1).collect();
+        let mut script: Vec<_> = frames.iter().map(|(_, script_ms)| *script_ms).collect();
         let mean_ms = script.iter().sum::<f64>() / script.len() as f64;
-        let seconds = (frames[frames.len() - 1].0 - frames[0].0) / 1e3;
+        let (first_ms, _) = frames[0];
+let (last_ms, _) = frames[frames.len() - 1];
+let seconds = (last_ms - first_ms) / 1e3;
         let median_ms = quantile(&mut script, 0.5);
         let p95_ms = quantile(&mut script, 0.95);
         Ok(Self { median_ms, p95_ms, mean_ms, per_second: (frames.len() - 1) as f64 / seconds })
@@ -120,14 +123,14 @@ async fn measure_page(page: &Page, fragment: &str) -> Result<Frames> {
 /// Measures the baseline script.
 async fn measure_baseline(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
     page.client.goto("about:blank").await?;
-    let arguments =
-        vec![json!(kind), json!(nodes), json!(messages), json!(STAGE.0), json!(STAGE.1)];
+    let (width, height) = STAGE;
+let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(width), json!(height)];
     page.client.execute(include_str!("plain.js"), arguments).await?;
     measure_frames(page).await
 }
 
 /// Measures the page and the baseline alternately, and returns whether the target is met.
-async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
+/*>>compare_with_baseline*/ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let at = Time(5_000_000);
     let scenario = large_cluster(workers)?;
     let mut session =
@@ -141,24 +144,23 @@ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     println!("{:24}    median       p95      mean  frames", "");
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
-        let pair = (
-            measure_page(page, &fragment).await?,
-            measure_baseline(page, kind, workers, messages).await?,
-        );
+        let ours = measure_page(page, &fragment).await?;
+let plain = measure_baseline(page, kind, workers, messages).await?;
         println!(
             "  the page              {}\n  plain JS, {kind:12}  {}",
-            pair.0.describe(),
-            pair.1.describe()
+            ours.describe(),
+            plain.describe()
         );
-        rounds.push(pair);
+        rounds.push((ours, plain));
     }
+    // The floor of 0.05 ms avoids a division by zero.
     let ratios: Vec<_> =
         rounds.iter().map(|(ours, plain)| ours.median_ms / plain.median_ms.max(0.05)).collect();
     let (min, max) = ratios
         .iter()
         .fold((f64::MAX, 0.0), |(min, max): (f64, f64), ratio| (min.min(*ratio), max.max(*ratio)));
     let ratio = median(ratios.into_iter());
-    let frame_rate = median(rounds.iter().map(|round| round.0.per_second));
+    let frame_rate = median(rounds.iter().map(|(ours, _)| ours.per_second));
     println!(
         "  the page over plain JS {kind}: {ratio:.2} ({min:.2} to {max:.2}); it holds {frame_rate:.1} frames a second"
     );
@@ -174,7 +176,7 @@ fn report_target(met: bool, label: &str) -> bool {
 }
 
 #[derive(Deserialize)]
-struct Seek {
+/*>>SeekTiming*/ struct Seek {
     script: f64,
     /// The total time from the press on the timeline to the painted frame, in milliseconds.
     whole: f64,
@@ -182,7 +184,7 @@ struct Seek {
 }
 
 /// Seeks within an hour-long run with each panel open, and returns whether the targets are met.
-async fn seeking(page: &Page) -> Result<bool> {
+/*>>measure_seeking*/ async fn seeking(page: &Page) -> Result<bool> {
     let scenario = hour()?;
     let end = Time(3_599_000_000);
     page.open(&format!("#{}", link::encode(&scenario, &[], end, None))).await?;

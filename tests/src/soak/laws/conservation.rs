@@ -18,8 +18,7 @@ pub const LAWS: [Law<Record>; 10] = [
     ("the waits of the CSV", exported_waits),
 ];
 
-/// Checks that the runs between the start of one run and the end of a later one do no more work
-/// than `cpu` processors can. The starts are sampled.
+/// Checks that the execution intervals between the start of one and the end of a later one do no more work than `cpu` processors can. At most 40 starts are sampled.
 fn check_capacity(setup: &Setup, runs: &[&Run], cpu: f64) -> Verdict {
     for first in runs.iter().step_by(runs.len() / 40 + 1) {
         let mut work = 0.0;
@@ -139,9 +138,9 @@ fn deadlines(Record { setup, events, view, .. }: &Record) -> Verdict {
     )
 }
 
-fn little(Record { setup, events, view, world }: &Record) -> Verdict {
-    let stays = events.tasks.iter().map(|task| task.end.unwrap_or(setup.until) - task.arrival);
-    check_close("the time in the system", view.metrics.mean_in_system * setup.until, stays.sum())?;
+/*>>littles_law*/ fn little(Record { setup, events, view, world }: &Record) -> Verdict {
+    let times_in_system = events.tasks.iter().map(|task| task.end.unwrap_or(setup.until) - task.arrival);
+    check_close("the time in the system", view.metrics.mean_in_system * setup.until, times_in_system.sum())?;
     let waits = (0..events.tasks.len() as u32).filter_map(|task| world.time_waited(TaskId(task)));
     check_close(
         "the time waited",
@@ -150,7 +149,7 @@ fn little(Record { setup, events, view, world }: &Record) -> Verdict {
     )
 }
 
-/// Returns whether every task ran at the speed of its node, and no work was lost.
+/// Returns whether the run has no service, no scripted input, and no running or requeued task. Every task then ran at the speed of its node, and no work was lost.
 fn is_undisturbed(Record { setup, view, .. }: &Record) -> bool {
     setup.service.is_none()
         && setup.script.is_empty()

@@ -10,7 +10,7 @@ use switchyard::scenario::Scenario;
 const QUEUES: &str = "{round_robin: {quantum: 200ms, context_switch: 30ms}}|{priority: {preemptive: true}}|processor_sharing";
 const CLIENTS: &str = "|||client: {},|client: {timeout: 2s},|client: {timeout: 1s, cancel: true}, retry: fixed,\
     |client: {timeout: 1s, deadline: 4s, propagate: true}, retry: {exponential: {attempts: 6, base: 1s}},|retry: hedge,";
-/// Faults under which a node keeps its containers.
+/// Faults and policy changes under which a node keeps its containers.
 pub const MILD_FAULTS: &str = "||{at: 2s, pause: w1}, {at: 5s, resume: w1},|{at: 3s, slow: {node: w1, factor: 0.3}},\
     |{at: 3s, set_queue: processor_sharing}, {at: 5s, set_queue: srtf},|{at: 3s, set_balance: least_connections},";
 const HARSH_FAULTS: &str = "{at: 2s, crash: w1}, {at: 4s, restart: w1},|{at: 3s, crash: w1},|{at: 4s, remove_node: w1},\
@@ -21,7 +21,7 @@ const CONTAINER_FAULTS: &str = "||stop: 1s,|budget: {min_available: 1},|fails: {
 #[derive(Clone)]
 pub struct Setup {
     pub seed: u64,
-    /// The end of the run. All times in this module are in seconds.
+    /// The end of the run. All times in the fields of this module's types are in seconds.
     pub until: f64,
     pub nodes: u64,
     pub cpu: f64,
@@ -61,14 +61,14 @@ pub struct Task {
 #[derive(Clone)]
 pub struct Service {
     pub replicas: u64,
-    pub max: u64,
-    pub request: f64,
-    pub limit: Option<f64>,
-    pub start: f64,
-    pub keys: String,
+    /*>>max_replicas*/ pub max: u64,
+    /*>>cpu_request*/ pub request: f64,
+    /*>>cpu_limit*/ pub limit: Option<f64>,
+    /*>>startup_time*/ pub start: f64,
+    /*>>extra_yaml*/ pub keys: String,
 }
 
-fn number(rng: &mut Rng, choices: &'static str) -> f64 {
+/*>>pick_number*/ fn number(rng: &mut Rng, choices: &'static str) -> f64 {
     one_of(rng, choices).parse().expect("the choices are numbers")
 }
 
@@ -78,13 +78,14 @@ impl Setup {
         let nodes = 1 + rng.below(4);
         let cpu = number(rng, "1|1|2");
         let load = number(rng, "0.5|0.9|2");
-        let mut arrival = 0;
+        let mut arrival_us = 0;
         let task = |_| {
-            arrival += 1 + rng.below(500_000);
-            let work = 1_000 + rng.below((5e5 * load * cpu) as u64 * nodes);
+            arrival_us += 1 + rng.below(500_000);
+            // Gaps are up to 500 ms, so this range makes `load` the mean demand per processor.
+            let work_us = 1_000 + rng.below((5e5 * load * cpu) as u64 * nodes);
             Task {
-                arrival: arrival as f64 / 1e6,
-                work: work as f64 / 1e6,
+                arrival: arrival_us as f64 / 1e6,
+                work: work_us as f64 / 1e6,
                 priority: rng.below(3),
                 key: rng.below(9),
             }
@@ -138,7 +139,7 @@ impl Setup {
         (1..=self.nodes).map(|node| format!("w{node}")).collect::<Vec<_>>().join(", ")
     }
 
-    fn source(&self, index: usize) -> String {
+    /*>>source_yaml*/ fn source(&self, index: usize) -> String {
         let task = |Task { arrival, work, priority, key }: &Task| {
             format!("{{arrival: {arrival}s, work: {work}s, priority: {priority}, key: k{key}}},")
         };

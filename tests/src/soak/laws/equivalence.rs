@@ -36,10 +36,10 @@ const RUN_METRICS: [&str; 6] = [
 /// Checks that the tasks of the class `main`, its metrics and `metrics` are equal in both setups.
 fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     let [a, b] = setups.map(|setup| setup.run());
-    let main = |record: &Record| {
+    let main_tasks = |record: &Record| {
         record.events.tasks.iter().filter(|task| task.is_main).cloned().collect::<Vec<_>>()
     };
-    if let Some((a, b)) = main(&a).iter().zip(main(&b)).find(|(a, b)| *a != b) {
+    if let Some((a, b)) = main_tasks(&a).iter().zip(main_tasks(&b)).find(|(a, b)| *a != b) {
         return Err(format!("{a:?} becomes {b:?}"));
     }
     for name in CLASS_METRICS.iter().chain(metrics) {
@@ -49,17 +49,16 @@ fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     Ok(true)
 }
 
-/// Returns `setup` with early binding on plain nodes, and without what tiers would share: the
-/// replicated log, and the faults that move containers.
-fn plain(setup: &Setup) -> Setup {
+/// Returns `setup` with early binding and no service, and without what tiers would share: the replicated log, the failure detector, and the faults that move containers.
+/*>>on_plain_nodes*/ fn plain(setup: &Setup) -> Setup {
     let script =
         if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };
     let sections = if setup.sections.contains("control") { "" } else { setup.sections };
     Setup { service: None, is_late_binding: false, detect: "", script, sections, ..setup.clone() }
 }
 
-/// Returns `plain(setup)` with a service that fills each node with one replica.
-fn served(setup: &Setup) -> Setup {
+/// Returns the setup of [`plain`] with a service that fills each node with one replica.
+/*>>with_service*/ fn served(setup: &Setup) -> Setup {
     let keys = format!("placed_on: [{}]", setup.node_names());
     let service = Service {
         replicas: setup.nodes,
@@ -72,7 +71,7 @@ fn served(setup: &Setup) -> Setup {
     Setup { service: Some(service), ..plain(setup) }
 }
 
-fn service(setup: &Setup) -> Verdict {
+/*>>service_equals_plain_nodes*/ fn service(setup: &Setup) -> Verdict {
     check_equivalent([plain(setup), served(setup)], &RUN_METRICS)
 }
 
@@ -98,7 +97,7 @@ fn split_source(setup: &Setup) -> Verdict {
     check_equivalent([setup.clone(), Setup { sources: 2, ..setup.clone() }], &RUN_METRICS)
 }
 
-fn solve(setup: &Setup) -> Verdict {
+/*>>run_equals_solver*/ fn solve(setup: &Setup) -> Verdict {
     let policies = [
         ("fcfs", "fcfs", json!({})),
         ("sjf", "sjf", json!({})),

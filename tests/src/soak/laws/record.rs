@@ -8,7 +8,7 @@ use switchyard::trace::{Candidate, Event, EventKind, Incident, Sink};
 use switchyard::view::View;
 use switchyard::world::World;
 
-pub struct Record {
+/*>>RunRecord*/ pub struct Record {
     pub setup: Setup,
     pub world: World,
     pub view: View,
@@ -41,7 +41,8 @@ pub struct Task {
 }
 
 /// An interval in which a task ran, with the work that it did.
-pub struct Run {
+/*>>ExecutionInterval*/ pub struct Run {
+    /// The task's index and the attempt's number.
     attempt: (usize, u32),
     pub node: NodeId,
     pub start: f64,

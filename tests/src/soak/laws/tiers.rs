@@ -53,7 +53,7 @@ pub const LAWS: [Law<Tiers>; 11] = [
 ];
 
 const CALLS: &str = "[a, b]|[b, a, b]|[{class: a, parallel: true}, {class: b, parallel: true}]|[a, {class: b, probability: 0.4}]";
-const TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
+/*>>SERVICE_TIMES*/ const TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
     |{percentiles: {p50: 50ms, p99: 600ms}}";
 const QUEUES: &str =
     "fcfs|fcfs|lifo|srtf|{round_robin: {quantum: 40ms, context_switch: 3ms}}|processor_sharing";
@@ -63,7 +63,7 @@ const DISRUPTIONS: &str = "||{policies.client: {timeout: 400ms, cancel: true}, p
     |{script: [{at: 1s, pause: web}, {at: 2s, resume: web}]}|{script: [{at: 1s, set_queue: processor_sharing}, {at: 2s, set_queue: srtf}]}\
     |{script: [{at: 1s, crash: web1}, {at: 1.5s, crash: b}, {at: 2s, restart: web1}, {at: 3s, restart: b}], policies.client: {timeout: 1s}}";
 const REQUESTS: f64 = 30.0;
-const COUNTS: [&str; 5] = [
+/*>>COUNT_METRICS*/ const COUNTS: [&str; 5] = [
     "clients.answered",
     "clients.attempts",
     "layers.a.requests",
@@ -126,11 +126,12 @@ impl Tiers {
     }
 }
 
+/// Returns the metric `name`, or -1 if the run does not have it.
 fn value(view: &View, name: &str) -> f64 {
     metric_value(view, name).unwrap_or(-1.0)
 }
 
-fn agree(views: [View; 2], metrics: &[&str]) -> Verdict {
+/*>>check_metrics_agree*/ fn agree(views: [View; 2], metrics: &[&str]) -> Verdict {
     COUNTS
         .iter()
         .chain(metrics)
@@ -145,7 +146,7 @@ fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
 }
 
 /// Checks that no request stays open and no worker stays blocked on a call.
-fn ends(tiers: &Tiers) -> Verdict {
+/*>>every_call_ends*/ fn ends(tiers: &Tiers) -> Verdict {
     let (world, view) = tiers.run(&[tiers.disruption]);
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
@@ -162,7 +163,7 @@ fn ends(tiers: &Tiers) -> Verdict {
     )
 }
 
-fn count(tiers: &Tiers) -> Verdict {
+/*>>call_counts*/ fn count(tiers: &Tiers) -> Verdict {
     let view = tiers
         .run(&["{workload.0.calls: [b, {class: a, parallel: true}, {class: b, parallel: true}], workload.1.calls: b}"])
         .1;
@@ -172,11 +173,12 @@ fn count(tiers: &Tiers) -> Verdict {
 
 /// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that
 /// the worker is busy for as long as its request is at the tier.
-fn held_time(tiers: &Tiers) -> Verdict {
+/*>>blocked_worker_time*/ fn held_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
     let [free, held] = ["false", "true"].map(|holds_worker| {
         tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1
     });
+    // The first 2 workers are the web tier, with 30 processors each.
     let busy: f64 = held.workers[..2]
         .iter()
         .map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64())
@@ -200,7 +202,7 @@ fn warm_up(tiers: &Tiers) -> Verdict {
 /// redistributes its processors after each request, which changes the order of simultaneous
 /// decisions. Ties then break differently and the balancer sees other loads, so only the counts are
 /// compared if ties can occur.
-fn served(tiers: &Tiers) -> Verdict {
+/*>>service_equals_plain_nodes*/ fn served(tiers: &Tiers) -> Verdict {
     let service = "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
     agree(
         ["", service].map(|variant| tiers.run(&[variant]).1),

@@ -18,7 +18,7 @@ const BOUND_TIMEOUTS: u64 = 150;
 /// A replica has to come within this many shortest election timeouts of its leader.
 const LAG_TIMEOUTS: u64 = 5;
 
-/// A run fails after this many steps, so that a flood of messages cannot stall the search.
+/// The limit on the steps of a run, so that a flood of messages cannot stall the search. The world stops there, and the checks that are not yet met fail.
 const STEPS_MAX: u64 = 1_000_000;
 
 pub(super) fn run(case: &Case, mut world: World) -> Result<(), String> {
@@ -174,7 +174,7 @@ impl Run<'_> {
     }
 
     /// Returns the control nodes that the lasting fault leaves able to take part.
-    fn connected(&self) -> impl Iterator<Item = &ControlView> {
+    /*>>connected_nodes*/ fn connected(&self) -> impl Iterator<Item = &ControlView> {
         self.view.control.iter().filter(|node| match self.case.faults.lasting {
             // A full disk stops a node only when the node writes.
             Some(Lasting::DiskFull) => !node.disk_full || node.unsynced == 0,
@@ -218,7 +218,7 @@ impl Run<'_> {
         })
     }
 
-    fn advance(&mut self, timeouts: u64) {
+    /*>>advance_by_timeouts*/ fn advance(&mut self, timeouts: u64) {
         let until = self.world.now() + Duration(timeouts * self.case.system.timeout);
         self.world.run_some(until, STEPS_MAX.saturating_sub(self.world.steps()), &mut ());
         self.view = self.world.view();

@@ -9,7 +9,7 @@ type Steps = Vec<(u64, String)>;
 
 /// A fault that never ends, and that the protocol is meant to tolerate.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Lasting {
+/*>>PermanentFault*/ pub(super) enum Lasting {
     Crashed,
     /// The nodes reach each other, the workers and the gateway, but not the other control nodes.
     Partitioned,
@@ -35,7 +35,7 @@ pub(super) struct Faults {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Kind {
+/*>>FaultKind*/ enum Kind {
     Crash,
     Pause,
     Slow,
@@ -99,7 +99,7 @@ impl Faults {
     }
 
     /// Returns whether nothing happens after the start that could depose a leader.
-    pub fn is_calm(&self) -> bool {
+    /*>>cannot_depose_leader*/ pub fn is_calm(&self) -> bool {
         self.end == 0 && !self.has_fast_clock && self.lasting != Some(Lasting::DiskFull)
     }
 
@@ -136,7 +136,7 @@ impl FaultGenerator<'_> {
         }
     }
 
-    fn minority(&self) -> u64 {
+    /*>>minority_size*/ fn minority(&self) -> u64 {
         (self.system.nodes - 1) / 2
     }
 
@@ -159,7 +159,7 @@ impl FaultGenerator<'_> {
         self.faults.closing.push((self.faults.end, "heal: all".to_owned()));
     }
 
-    /// Adds the requests of clients around a fault.
+    /// Adds writes, reads and, if there is a service, a scaling step around a fault.
     fn add_requests(&mut self, start: u64, end: u64, steps: &mut Steps) {
         for _ in 0..2 {
             steps.push((self.random.between(start / 2, end), "write: A".to_owned()));

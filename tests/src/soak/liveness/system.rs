@@ -38,9 +38,9 @@ pub(super) struct Delays {
     pub has_jitter: bool,
     /// The time of one write to disk.
     pub sync: u64,
-    /// The extra latency between the distant node and the last node. It is 0 if no node is distant.
+    /// The extra latency between the distant node and the last node, or all other sites if the last node is the distant one. It is 0 if no node is distant.
     pub distance: u64,
-    /// The extra latency between the distant node and all other sites.
+    /// The extra latency between the distant node and all sites but the last node. Unused if the last node is the distant one.
     other_distance: u64,
     pub distant_node: u64,
 }
@@ -125,7 +125,7 @@ impl System {
     }
 
     /// Returns whether the protocol has the parameter `key`, and it is set to `value`.
-    pub fn has(&self, key: &str, value: &str) -> bool {
+    /*>>has_param_value*/ pub fn has(&self, key: &str, value: &str) -> bool {
         self.params.get(key).is_some_and(|drawn| drawn == value)
     }
 
@@ -139,7 +139,7 @@ impl System {
     }
 
     /// Sets a parameter if the protocol has it.
-    fn set(&mut self, key: &'static str, value: impl ToString) {
+    /*>>set_param*/ fn set(&mut self, key: &'static str, value: impl ToString) {
         let policy = ControlPolicy::new(self.protocol).expect("the protocol comes from the table");
         if policy.entry().params.iter().any(|param| param.key == key) {
             self.params.insert(key, value.to_string());
@@ -225,7 +225,7 @@ impl System {
             ""
         };
         let heartbeat = timeout * (1 + seed % 2);
-        let silence = 4 * heartbeat;
+        let detector_timeout = 4 * heartbeat;
         format!(
             "version: 1
 seed: {seed}
@@ -234,7 +234,7 @@ control: {{{protocol}: {{{params}}}}}
 network: {network}
 disks: {{checksums: truncate}}
 nodes: [{}]
-policies: {{balance: round_robin, detect: {{heartbeat: {heartbeat}us, timeout: {silence}us}}}}
+policies: {{balance: round_robin, detect: {{heartbeat: {heartbeat}us, timeout: {detector_timeout}us}}}}
 workload: [{workload}]
 services: [{services}]
 ",
