@@ -16,12 +16,12 @@ pub fn document() -> Option<Document> {
 }
 
 /// Returns the root `<html>` element, which carries the language and the theme.
-pub fn root() -> Option<Element> {
+/*>>root_element*/ pub fn root() -> Option<Element> {
     document()?.document_element()
 }
 
 /// Returns the first element that matches `selector`.
-pub fn element(selector: &str) -> Option<Element> {
+/*>>query_element*/ pub fn element(selector: &str) -> Option<Element> {
     document()?.query_selector(selector).ok()?
 }
 

@@ -6,13 +6,13 @@ use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Searches the site. The promise resolves to an array of `{href, kind, title}`, best match first.
-pub fn search(query: &str) -> Option<Promise> {
+/*>>search_site*/ pub fn search(query: &str) -> Option<Promise> {
     call("find", &query.into(), &JsValue::UNDEFINED)
 }
 
 /// Navigates to the application in `folder`, which opens `files`. The promise is rejected if
 /// browser storage is unavailable.
-pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
+/*>>open_files_in_app*/ pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
     call("handOver", files, &folder.into())
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn report_missing(url: &str) {
     let _ = call("missing", &url.into(), &JsValue::UNDEFINED);
 }
 
-pub(crate) fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
+/*>>call_site_script*/ pub(crate) fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
     let site = Reflect::get(&window()?.into(), &"switchyardSite".into()).ok()?;
     let function: Function = Reflect::get(&site, &name.into()).ok()?.dyn_into().ok()?;
     Some(function.call2(&site, first, second).ok()?.unchecked_into())

@@ -4,7 +4,7 @@ use crate::window;
 use web_sys::Storage;
 
 /// Returns the value stored under `key`.
-pub fn load(key: &str) -> Option<String> {
+/*>>load_stored*/ pub fn load(key: &str) -> Option<String> {
     storage()?.get_item(&format!("switchyard.{key}")).ok()?
 }
 
@@ -19,7 +19,7 @@ pub fn try_store(key: &str, value: &str) -> bool {
 }
 
 /// Removes the value stored under `key`.
-pub fn remove(key: &str) {
+/*>>remove_stored*/ pub fn remove(key: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(&format!("switchyard.{key}"));
     }

@@ -11,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, WorkerOptions};
 
 /// Returns the number of workers that can run in parallel, which is at least 1.
-pub fn cores() -> usize {
+/*>>core_count*/ pub fn cores() -> usize {
     window().map_or(0, |window| window.navigator().hardware_concurrency() as usize).max(1)
 }
 
