@@ -59,7 +59,7 @@ impl BoundProgram {
 ///
 /// # Errors
 /// Returns an error if the program has not been compiled or wasm-bindgen rejects it.
-pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
+/*>>generate_bindings*/ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
     let name = match program {
         Program::Module => "switchyard",
         Program::Codecs => "codecs",

@@ -19,7 +19,7 @@ pub const PAGE_PREFIX: &str = "page-";
 const STYLES: [&str; 4] =
     ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
 /// The script that starts the page's program.
-const START: &str = "import init from './NAME.js';
+/*>>START_SCRIPT*/ const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ";
 

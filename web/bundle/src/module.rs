@@ -53,7 +53,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
 }
 
 /// JavaScript that locates the interpreter of scripted policies, in a form that bundlers recognise.
-const INTERPRETER: &str = "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
+/*>>INTERPRETER_LOCATOR*/ const INTERPRETER: &str = "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
 const INTERPRETER_TYPE: &str = "
 /** Returns the address or the bytes of `switchyard_script.wasm`, when the first script needs it. It may be replaced. */
 export const interpreter: { source: () => string | Uint8Array };

@@ -26,9 +26,9 @@ use crate::{
 
 const SOURCES: &str = "static/offline";
 /// The files that are copied unchanged, relative to `SOURCES`.
-const COPIED: [&str; 5] =
+/*>>COPIED_FILES*/ const COPIED: [&str; 5] =
     ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
-/// The scripts, below `static/`. Every page fetches the first two.
+/// The scripts, below `static/`. Every page that gets the offline tags fetches the first two.
 const SCRIPTS: [&str; 5] = [
     "offline/offline.js",
     "header/header.js",
@@ -36,10 +36,10 @@ const SCRIPTS: [&str; 5] = [
     "header/search.js",
     "header/handover.js",
 ];
-const WORKER: &str = "sw.js";
+/*>>SERVICE_WORKER_FILE*/ const WORKER: &str = "sw.js";
 /// A copy of the service worker's file lists, used to build SCORM packages. Some hosts, including
 /// `cargo xtask serve`, have no service worker.
-const LISTS: &str = "files.txt";
+/*>>CACHE_LISTS_FILE*/ const LISTS: &str = "files.txt";
 /// The pages that start the playground's wasm program.
 const ENTRY_PAGES: [&str; 2] = ["play/index.html", "embed/index.html"];
 /// The file name prefix of the wasm programs.
@@ -47,12 +47,12 @@ const PROGRAM_PREFIX: &str = "switchyard-";
 /// The folders of the documentation books.
 const BOOKS: [&str; 4] = ["learn/", "reference/", "manual/", "embed/guide/"];
 /// The start of an inline icon's tag.
-const ICON: &str = "<link rel=\"icon\" href=\"data:";
+/*>>INLINE_ICON_PREFIX*/ const ICON: &str = "<link rel=\"icon\" href=\"data:";
 /// The names of the per-language content folders.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are cached when the network is idle.
 const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
-/// Paths that are never cached: files that no page loads, and encoders that few users need.
+/// Prefixes of paths that are not cached: files that no page loads, and encoders that few users need. [`sizes::MODULE_FILES`] are cached all the same.
 const UNCACHED: [&str; 9] = [
     "LICENSE-",
     "module/",
@@ -176,9 +176,8 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
 /// Returns the JavaScript that precedes the service worker: the version, and the files with their
 /// digests by cache group.
 fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
-    let playground =
-        files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
-    let playground = String::from_utf8_lossy(&playground.1);
+    let (_, playground) = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
+    let playground = String::from_utf8_lossy(playground);
     // Find the top-level files that only the playground references.
     let others: Vec<_> = files
         .iter()

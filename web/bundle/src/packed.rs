@@ -13,7 +13,7 @@ use xtask::{
 use crate::optimise::optimise;
 
 /// The suffix of a compressed copy's file name.
-pub const EXTENSION: &str = ".lzma2";
+/*>>LZMA_SUFFIX*/ pub const EXTENSION: &str = ".lzma2";
 /// The prefix of the decoder's file name.
 pub const UNPACKER_PREFIX: &str = "unpack-";
 

@@ -15,7 +15,7 @@ use crate::playground::WrittenProgram;
 /// The folder with the page and its assets.
 const SOURCES: &str = "static";
 /// The attribute that marks an element for the bundler.
-const MARK: &str = "data-trunk";
+/*>>TRUNK_ATTRIBUTE*/ const MARK: &str = "data-trunk";
 /// The placeholder that Trunk's server replaces with a CSP nonce. It is removed here: a static
 /// site's nonce would be the same for every visitor and protect nothing, and the page has no inline
 /// scripts.
@@ -23,9 +23,9 @@ const NONCE: &str = " 'nonce-{{NONCE}}'";
 /// The folder of the scripts that load the program. Trunk copies it; here they become one file.
 const LOADER: &str = "loader";
 /// The line of the loader into which the name of the wasm decompressor is inserted.
-const NO_UNPACKER: &str = "const UNPACKER = \"\";";
+/*>>UNPACKER_PLACEHOLDER*/ const NO_UNPACKER: &str = "const UNPACKER = \"\";";
 /// The URL of the web worker's script in the source page.
-const WORKER: &str = "\"./switchyard-engine_loader.js\"";
+/*>>WORKER_URL*/ const WORKER: &str = "\"./switchyard-engine_loader.js\"";
 
 /// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the
 /// engine's file names.
@@ -112,7 +112,7 @@ pub fn write(
 ///
 /// # Errors
 /// Returns an error if a module is missing.
-pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
+/*>>bundle_loader*/ pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
     let mut script = String::new();
     for name in modules {
         let module = fs::read_to_string(root.join(SOURCES).join(LOADER).join(name))

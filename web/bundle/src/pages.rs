@@ -30,11 +30,11 @@ pub fn write(dist: &Path, page: &str) -> Result<()> {
 pub const HEADERS_FILE: &str = "_headers";
 /// The file name of the figure's script for third-party pages, which is a classic script instead of
 /// a module.
-pub const PLAIN_SCRIPT: &str = "embed.js";
+/*>>EMBED_SCRIPT_FILE*/ pub const PLAIN_SCRIPT: &str = "embed.js";
 
 /// Converts an ES module to a classic script, which browsers load from any host regardless of CORS
 /// headers.
-fn to_plain_script(module: &str) -> Result<String> {
+/*>>to_classic_script*/ fn to_plain_script(module: &str) -> Result<String> {
     const META_URL: &str = "import.meta.url";
     let code = crate::minify::minify_script(module);
     ensure!(

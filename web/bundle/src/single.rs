@@ -22,9 +22,9 @@ use crate::{
 };
 
 /// The template's path in the site.
-pub const TEMPLATE: &str = "embed/offline.tpl";
+/*>>SINGLE_FILE_TEMPLATE*/ pub const TEMPLATE: &str = "embed/offline.tpl";
 /// The script that decompresses and starts the inlined program.
-const START: &str =
+/*>>START_SCRIPT*/ const START: &str =
     concat!(include_str!("../../../static/loader/unpack.js"), include_str!("single/start.js"));
 
 /// Writes `embed/offline.tpl` and `embed/sizes.json`.
@@ -142,12 +142,12 @@ fn assemble_page(styles: &str, scripts: &[String], parts: &str, program: &str) -
     ))
 }
 
-/// Returns the CSP hash source of a script or style sheet.
-fn hash(script: &str) -> String {
+/// Returns the CSP hash source of a script or style sheet, with a leading space.
+/*>>csp_hash*/ fn hash(script: &str) -> String {
     format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(script)))
 }
 
-fn text(dist: &Path, file: &str) -> Result<String> {
+/*>>read_text*/ fn text(dist: &Path, file: &str) -> Result<String> {
     fs::read_to_string(dist.join(file)).with_context(|| format!("cannot read {file}"))
 }
 

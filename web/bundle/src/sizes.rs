@@ -41,13 +41,13 @@ pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_
 /// its largest page represents its budget.
 const PAGES_LISTED: usize = 12;
 /// The extensions of already compressed files, which are listed at their raw size.
-const PACKED: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
+/*>>COMPRESSED_EXTENSIONS*/ const PACKED: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
 
 /// The measured files, in the order of their names.
 pub struct Sizes {
     rows: Vec<Row>,
     /// The download size needed for the first paint of each page.
-    paints: Vec<Row>,
+    /*>>first_paints*/ paints: Vec<Row>,
 }
 
 #[derive(Clone)]
@@ -117,7 +117,7 @@ impl Sizes {
         }
         line(&sum(&self.rows, "all files".to_owned(), |_| true));
         let mut budgets = self.budgets();
-        let heaviest = |folder: &str| {
+        let largest_first_paint = |folder: &str| {
             let gzip = self
                 .paints
                 .iter()
@@ -126,7 +126,7 @@ impl Sizes {
             gzip.max().unwrap_or_default()
         };
         budgets.retain(|(row, _)| {
-            self.collapsed_folder(page_of(row)).is_none_or(|folder| row.gzip == heaviest(folder))
+            self.collapsed_folder(page_of(row)).is_none_or(|folder| row.gzip == largest_first_paint(folder))
         });
         for (row, budget) in budgets {
             let [raw, gzip, brotli, budget] =
@@ -209,7 +209,7 @@ impl Sizes {
 }
 
 /// The name prefix of a first-paint row.
-const PAINT: &str = "first paint of ";
+/*>>FIRST_PAINT_PREFIX*/ const PAINT: &str = "first paint of ";
 
 /// Returns the path of the page that `row` describes.
 fn page_of(row: &Row) -> &str {
