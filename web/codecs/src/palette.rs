@@ -6,9 +6,9 @@
 
 use std::cmp::Reverse;
 
-/// One index is left for transparency.
+/// The maximum number of colours, which leaves one index for transparency.
 const COLOURS_MAX: usize = 255;
-/// The colour cube has 5 bits for each channel.
+/// The number of cells in the colour cube, which has 5 bits for each channel.
 const CELLS: usize = 1 << 15;
 
 pub struct Palette {
