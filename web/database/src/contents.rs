@@ -31,17 +31,17 @@ impl From<Damaged> for ReadFailure {
 }
 
 /// The runs and sweeps stored in a database.
-pub struct Contents {
+/*>>DatabaseContents*/ pub struct Contents {
     /// The latest runs, by their numbers.
     pub runs: BTreeMap<i64, Run>,
     /// The latest sweeps, by their numbers.
     pub sweeps: BTreeMap<i64, Sweep>,
     /// Number of older runs and sweeps that are omitted.
-    pub unlisted: usize,
+    /*>>omitted_count*/ pub unlisted: usize,
 }
 
-/// A row of `runs`.
-pub struct Run {
+/// A row of the table `runs`, with the run's scenario and expectations.
+/*>>StoredRun*/ pub struct Run {
     /// The scenario's title; may be empty.
     pub title: String,
     /// The file, key or link that was run.
@@ -64,14 +64,14 @@ pub struct Run {
     pub fingerprint: String,
     /// The metric of each of the scenario's expectations, and whether it was met. Empty unless the
     /// run finished.
-    pub claims: Vec<(String, bool)>,
+    /*>>expectations*/ pub claims: Vec<(String, bool)>,
     /// The scenario as YAML, with the overrides applied.
     pub scenario: String,
 }
 
 /// The completion state of a stored run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+/*>>RunState*/ pub enum State {
     /// The run reached the end of its scenario.
     Finished,
     /// The run was stopped early on request.
@@ -104,8 +104,8 @@ pub struct Comparison {
     pub rows: Vec<Row>,
 }
 
-/// A row of `estimates`.
-pub struct Row {
+/// A row of the table `estimates`: the result of one setting on one metric.
+/*>>EstimateRow*/ pub struct Row {
     /// The setting's name.
     pub setting: String,
     /// Number of seeds for which the metric has a value under this setting.
@@ -117,7 +117,7 @@ pub struct Row {
     /// The difference between this setting and the baseline.
     pub difference: Option<Estimate>,
     /// Whether this setting is clearly better than each of the others.
-    pub wins: bool,
+    /*>>is_winner*/ pub wins: bool,
 }
 
 impl Contents {
@@ -150,7 +150,8 @@ impl Contents {
     }
 }
 
-fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Damaged> {
+/*>>read_runs*/ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Damaged> {
+    // Columns are numbered as in `core/session/src/export/database/1.sql`.
     let mut runs = latest(reader, "runs", unlisted, |row| {
         let text = |column: usize| text(row, column).map(str::to_owned);
         let state = match &*text(8)? {
@@ -173,12 +174,14 @@ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Dam
             scenario: String::new(),
         })
     })?;
+    // The columns are the run, the format and the content.
     for_each_row_of(reader, "documents", &mut runs, |run, row| {
         if text(row, 1)? == "scenario" {
             text(row, 2)?.clone_into(&mut run.scenario);
         }
         Ok(())
     })?;
+    // Column 1 is the metric, and column 5 is whether the expectation was met.
     for_each_row_of(reader, "claims", &mut runs, |run, row| {
         run.claims.push((text(row, 1)?.to_owned(), count(row, 5)? > 0));
         Ok(())
@@ -186,7 +189,7 @@ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Dam
     Ok(runs)
 }
 
-fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>, Damaged> {
+/*>>read_sweeps*/ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>, Damaged> {
     /// A sweep whose estimates are still in table order: by metric, then by setting.
     #[derive(Default)]
     struct StoredSweep {
@@ -205,11 +208,13 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         })
     };
     let mut sweeps = latest(reader, "sweeps", unlisted, design)?;
+    // Column 5 lists the unmet expectations, and is NULL if there are none.
     for_each_row_of(reader, "trial_rows", &mut sweeps, |sweep, row| {
         sweep.trials += 1;
         sweep.unmet += usize::from(text(row, 5).is_ok());
         Ok(())
     })?;
+    // Column 1 is the metric.
     for_each_row_of(reader, "estimates", &mut sweeps, |sweep, row| {
         let setting = text(row, 2)?.to_owned();
         let baseline = text(row, 7)?.to_owned();
@@ -230,6 +235,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         Ok(())
     })?;
     if reader.root("shortfalls")?.is_some() {
+        // The columns are the sweep, the setting and the fraction of work left undone.
         for_each_row_of(reader, "shortfalls", &mut sweeps, |sweep, row| {
             sweep.shortfalls.insert(text(row, 1)?.to_owned(), number(row, 2)?.ok_or(Damaged)?);
             Ok(())
@@ -266,7 +272,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
 
 /// Reads the last `LISTED_MAX` rows of `table`, keyed by rowid, and adds the number of omitted rows
 /// to `unlisted`.
-fn latest<T>(
+/*>>latest_rows*/ fn latest<T>(
     reader: &Reader,
     table: &str,
     unlisted: &mut usize,

@@ -20,9 +20,9 @@ pub enum ReplayOutcome {
     /// The fingerprint matches the stored one.
     Same,
     /// The replay produced the given, different fingerprint.
-    Other(Fingerprint),
+    /*>>Different*/ Other(Fingerprint),
     /// The run is too long to replay, or fails to start.
-    Untried,
+    /*>>Skipped*/ Untried,
 }
 
 impl Run {

@@ -13,7 +13,7 @@ use switchyard::world::World;
 
 /// Number of steps between two calls of `Recorder::gather`, which must collect names before the
 /// world discards them.
-const STEPS: u64 = 1_000;
+/*>>STEPS_PER_BATCH*/ const STEPS: u64 = 1_000;
 /// The memory limit for the rows, in bytes, enough for about 400,000 tasks.
 const BYTES_MAX: usize = 140_000_000;
 
@@ -31,7 +31,7 @@ pub enum SaveFailure {
 ///
 /// # Errors
 /// See [`SaveFailure`].
-pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
+/*>>save_run*/ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
     let scenario = &config.scenario;
     let mut world = World::from_config(config).map_err(SaveFailure::Scenario)?;
     // Find out first whether the run ends by `at`. If so, its metrics must cover its actual length
@@ -78,7 +78,7 @@ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveF
 }
 
 /// Builds a database with the full schema and with `batches` as the rows of run 1.
-fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
+/*>>build_database*/ fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
     // Only one migration is supported, because a second would alter tables and there is no SQL
     // engine here.
     let [schema] = MIGRATIONS;
@@ -97,7 +97,8 @@ fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
                 rows.first_mut()?[0] = Value::Null;
                 writer.table(name, sql, &[], &rows);
             }
-            "documents" => writer.table(name, sql, &[&[0, 1]], &rows),
+            // The unique columns are `run` and `format` here, and `key` in `sweeps`.
+"documents" => writer.table(name, sql, &[&[0, 1]], &rows),
             "sweeps" => writer.table(name, sql, &[&[1]], &rows),
             _ => {
                 let (key, _) = sql.split_once("PRIMARY KEY")?.1.split_once(')')?;

@@ -19,17 +19,17 @@ pub use write::Writer;
 /// The error for a file that violates the format, for example by being truncated or having
 /// inconsistent pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Damaged;
+/*>>CorruptFile*/ pub struct Damaged;
 
 const MAGIC: &[u8; 16] = b"SQLite format 3\0";
 /// The length of the file's header, which is the start of page 1.
-const HEADER: usize = 100;
+/*>>FILE_HEADER_LEN*/ const HEADER: usize = 100;
 
 /// The offset of the page size in the file header. The following constants locate the other header
 /// fields.
 const PAGE_SIZE_OFFSET: usize = 16;
 const RESERVED_OFFSET: usize = 20;
-const CHANGES_OFFSET: usize = 24;
+/*>>CHANGE_COUNTER_OFFSET*/ const CHANGES_OFFSET: usize = 24;
 const PAGE_COUNT_OFFSET: usize = 28;
 const TEXT_ENCODING_OFFSET: usize = 56;
 const USER_VERSION_OFFSET: usize = 60;
@@ -38,7 +38,7 @@ const VALID_FOR_OFFSET: usize = 92;
 
 /// The kind of a b-tree, which determines its key.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Tree {
+/*>>TreeKind*/ enum Tree {
     /// A tree keyed by rowid, in which only leaves hold records.
     Table,
     /// A tree keyed by the record itself, as in an index or a `WITHOUT ROWID` table. Every cell
@@ -48,7 +48,7 @@ enum Tree {
 
 impl Tree {
     /// Returns the page type, which is the first byte of a b-tree page's header.
-    fn flag(self, is_leaf: bool) -> u8 {
+    /*>>page_type*/ fn flag(self, is_leaf: bool) -> u8 {
         const INTERIOR_INDEX: u8 = 2;
         const INTERIOR_TABLE: u8 = 5;
         const LEAF_BIT: u8 = 8;
@@ -70,7 +70,7 @@ impl Tree {
 }
 
 /// Returns the length of a b-tree page's header.
-fn page_header(is_leaf: bool) -> usize {
+/*>>page_header_len*/ fn page_header(is_leaf: bool) -> usize {
     if is_leaf { 8 } else { 12 }
 }
 

@@ -16,7 +16,7 @@ const PLAIN: &str = "CREATE TABLE plain (number INTEGER, text TEXT UNIQUE, real 
 const KEYED: &str = "CREATE TABLE keyed (number INTEGER, text TEXT, real REAL, PRIMARY KEY (number, text)) WITHOUT ROWID";
 
 /// A test's database file, in a temporary folder of its own.
-struct Scratch(PathBuf);
+/*>>TempDatabase*/ struct Scratch(PathBuf);
 
 impl Scratch {
     fn new(name: &str) -> Self {
@@ -62,7 +62,7 @@ fn rows(samples: &[(i64, String)]) -> Vec<Vec<Value<'_>>> {
         .collect()
 }
 
-fn written(samples: &[(i64, String)]) -> Vec<u8> {
+/*>>write_database*/ fn written(samples: &[(i64, String)]) -> Vec<u8> {
     let mut writer = Writer::default();
     writer.table("plain", PLAIN, &[&[1]], &rows(samples));
     writer.table_without_rowid("keyed", KEYED, 2, rows(samples));
@@ -230,6 +230,7 @@ fn a_damaged_file_gives_rows_or_an_error() {
 #[test]
 fn a_page_that_is_its_own_child_is_refused() {
     let mut file = written(&samples(std::iter::repeat_n(960, 20)));
+    // Page type 5 is an interior table page, whose rightmost child is at byte 8.
     let root = file.chunks(4_096).position(|page| page[0] == 5).unwrap();
     file[root * 4_096 + 8..][..4].copy_from_slice(&(root as u32 + 1).to_be_bytes());
     assert_eq!(read_with_reader(&file, &[], "plain"), Err(Damaged));

@@ -40,9 +40,9 @@ impl<'a> Reader<'a> {
     /// Creates a reader for `file` and its write-ahead `log`, which may be empty.
     ///
     /// # Errors
-    /// Returns an error if the header is not SQLite's, or the file is shorter than the header
-    /// declares.
+    /// Returns an error if the header is not SQLite's, or if the file is shorter than the header validly declares and `log` has no committed pages.
     pub fn new(file: &'a [u8], log: &'a [u8]) -> Result<Self, Damaged> {
+        // The size 65,536 does not fit into 2 bytes and is stored as 1.
         let page_size = match u16_at(file, PAGE_SIZE_OFFSET)? {
             1 => 1 << 16,
             size => size,
@@ -67,7 +67,7 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// Returns an error if the first page is missing.
-    pub fn identity(&self) -> Result<(i32, i32), Damaged> {
+    /*>>application_id_and_version*/ pub fn identity(&self) -> Result<(i32, i32), Damaged> {
         let header = self.page(1)?;
         Ok((
             u32_at(header, APPLICATION_ID_OFFSET)?.cast_signed(),
@@ -90,12 +90,12 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// Returns an error if the table does not exist, its pages are damaged, or `visit` fails.
-    pub fn rows(&self, table: &str, visit: &mut Visit) -> Result<(), Damaged> {
+    /*>>for_each_row*/ pub fn rows(&self, table: &str, visit: &mut Visit) -> Result<(), Damaged> {
         self.walk(self.root(table)?.ok_or(Damaged)?, visit)
     }
 
     /// Returns the number of the root page of `table`, or `None` if there is no such table.
-    pub(crate) fn root(&self, table: &str) -> Result<Option<u32>, Damaged> {
+    /*>>root_page*/ pub(crate) fn root(&self, table: &str) -> Result<Option<u32>, Damaged> {
         let mut root = None;
         self.walk(1, &mut |_, row| {
             if let [Value::Text("table"), Value::Text(name), _, Value::Integer(page), ..] = *row
@@ -140,10 +140,12 @@ impl<'a> Walk<'a> {
     fn tree(&mut self, number: u32, depth: usize, visit: &mut Visit) -> Result<(), Damaged> {
         let page = self.page(number)?;
         let start = if number == 1 { HEADER } else { 0 };
+        // Bit 3 of the page type marks a leaf.
         let is_leaf = page[start] & 8 != 0;
         let tree =
             [Tree::Table, Tree::Index].into_iter().find(|tree| tree.flag(is_leaf) == page[start]);
         let tree = tree.filter(|_| depth < DEPTH_MAX).ok_or(Damaged)?;
+        // Cell pointers have 2 bytes. An interior cell begins with its child's 4-byte page number.
         for cell_index in 0..u16_at(page, start + CELL_COUNT_OFFSET)? {
             let mut cell = page
                 .get(u16_at(page, start + page_header(is_leaf) + 2 * cell_index)?..)
@@ -185,6 +187,7 @@ impl<'a> Walk<'a> {
         self.bytes_left = self.bytes_left.checked_sub(length).ok_or(Damaged)?;
         let (local, mut link) =
             cell.split_at_checked(tree.local_size(length, self.reader.usable)).ok_or(Damaged)?;
+        // Each overflow page begins with the 4-byte number of the next one.
         let mut record = Cow::Borrowed(local);
         while record.len() < length {
             link = self.page(u32_at(link, 0)?)?;

@@ -6,7 +6,7 @@ use std::cmp::Ordering;
 /// The maximum number of columns, which is SQLite's default limit.
 const COLUMNS_MAX: usize = 2_000;
 /// The lengths of integers with the serial types 1 to 6.
-const WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
+/*>>INTEGER_WIDTHS*/ const WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
 
 /// A value of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub enum Value<'a> {
 
 impl Value<'_> {
     /// Compares two values as keys, using the `BINARY` collation.
-    pub(super) fn order(&self, other: &Self) -> Ordering {
+    /*>>compare_keys*/ pub(super) fn order(&self, other: &Self) -> Ordering {
         let rank = |value: &Self| match *value {
             Self::Null => (0, 0.0),
             Self::Integer(number) => (1, number as f64),
@@ -63,6 +63,7 @@ pub fn decode<'a>(
     let mut body = &record[header..];
     let mut values = Vec::new();
     while !types.is_empty() {
+        // Serial types from 12 on encode a length: even ones of a blob, odd ones of a text.
         let serial = read_length(&mut types)?;
         let mut take = |count: usize| body.split_off(..count).ok_or(Damaged);
         values.push(match serial {
@@ -157,7 +158,7 @@ pub fn put_varint(bytes: &mut Vec<u8>, number: usize) {
 }
 
 /// Decodes a big-endian two's complement integer.
-fn signed(bytes: &[u8]) -> i64 {
+/*>>decode_signed*/ fn signed(bytes: &[u8]) -> i64 {
     let sign = if bytes.first().is_some_and(|first| *first >= 0x80) { -1 } else { 0 };
     bytes.iter().fold(sign, |number, byte| number << 8 | i64::from(*byte))
 }

@@ -9,16 +9,16 @@ use std::collections::BTreeMap;
 
 /// The log's magic number. If a file sets the lowest bit, its checksum reads words as big-endian.
 const MAGIC: u32 = 0x377f_0682;
-const HEADER: usize = 32;
-const FRAME_HEADER: usize = 24;
+/*>>HEADER_LEN*/ const HEADER: usize = 32;
+/*>>FRAME_HEADER_LEN*/ const FRAME_HEADER: usize = 24;
 
 /// Returns whether `head` is the start of a write-ahead log.
-pub fn is_log(head: &[u8]) -> bool {
+/*>>is_wal*/ pub fn is_log(head: &[u8]) -> bool {
     u32_at(head, 0).is_ok_and(|magic| magic & !1 == MAGIC)
 }
 
 /// Returns the newest committed content of each page, by page number.
-pub fn pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
+/*>>committed_pages*/ pub fn pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
     let mut committed = BTreeMap::new();
     let mut pending = Vec::new();
     let Some((header, frames)) = log.split_at_checked(HEADER) else { return committed };
@@ -34,6 +34,7 @@ pub fn pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
     };
     let matches_checksum =
         |bytes: &[u8], sum: [u32; 2]| sum.map(u32::to_be_bytes).as_flattened() == bytes;
+    // The header has the page size at byte 8, the salts at 16 and the checksum at 24.
     let mut sum = update_checksum([0; 2], &header[..24]);
     if !is_log(header)
         || u32_at(header, 8) != Ok(page_size as u32)
@@ -42,6 +43,7 @@ pub fn pages(log: &[u8], page_size: usize) -> BTreeMap<u32, &[u8]> {
         return committed;
     }
     for frame in frames.chunks_exact(FRAME_HEADER + page_size) {
+        // A frame has the page number at byte 0, the database's size at 4, the salts at 8 and the checksum at 16.
         let (head, page) = frame.split_at(FRAME_HEADER);
         sum = update_checksum(update_checksum(sum, &head[..8]), page);
         if head[8..16] != header[16..24] || !matches_checksum(&head[16..], sum) {

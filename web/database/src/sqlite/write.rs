@@ -7,7 +7,7 @@ use super::{
     Tree, USER_VERSION_OFFSET, VALID_FOR_OFFSET, page_header,
 };
 
-const PAGE: usize = 4_096;
+/*>>PAGE_SIZE*/ const PAGE: usize = 4_096;
 /// The limit on the file's size. SQLite reserves the page at this offset for locking.
 const LENGTH_MAX: usize = 1 << 30;
 /// The minimum size of a cell. SQLite treats shorter cells as having this length.
@@ -38,7 +38,7 @@ impl Writer {
     /// Adds a table whose rowids count from 1. A column that aliases the rowid must be
     /// [`Value::Null`]. `unique` lists the columns of every other `PRIMARY KEY` and `UNIQUE`
     /// constraint in `sql`, in order, because SQLite expects an index for each.
-    pub fn table(&mut self, name: &str, sql: &str, unique: &[&[usize]], rows: &[Vec<Value>]) {
+    /*>>add_table*/ pub fn table(&mut self, name: &str, sql: &str, unique: &[&[usize]], rows: &[Vec<Value>]) {
         let root =
             self.tree(Tree::Table, rows.iter().map(|row| record::encode(row)).collect(), false);
         self.declare(["table", name, name], root, Value::Text(sql));
@@ -57,7 +57,7 @@ impl Writer {
 
     /// Adds a `WITHOUT ROWID` table whose first `key` columns are its primary key. Among rows with
     /// equal keys, the last one wins.
-    pub fn table_without_rowid(
+    /*>>add_table_without_rowid*/ pub fn table_without_rowid(
         &mut self,
         name: &str,
         sql: &str,
@@ -69,7 +69,7 @@ impl Writer {
     }
 
     /// Adds a view.
-    pub fn view(&mut self, name: &str, sql: &str) {
+    /*>>add_view*/ pub fn view(&mut self, name: &str, sql: &str) {
         self.declare(["view", name, name], 0, Value::Text(sql));
     }
 
@@ -109,7 +109,7 @@ impl Writer {
         self.schema.push(record::encode(&[kind, name, table, Value::Integer(root.into()), sql]));
     }
 
-    fn index(&mut self, mut rows: Vec<Vec<Value>>, key: usize) -> u32 {
+    /*>>write_index*/ fn index(&mut self, mut rows: Vec<Vec<Value>>, key: usize) -> u32 {
         let order = |left: &Vec<Value>, right: &Vec<Value>| {
             let mut columns =
                 left.iter().zip(right).take(key).map(|(left, right)| left.order(right));
@@ -122,7 +122,7 @@ impl Writer {
     }
 
     /// Writes a b-tree of `records` and returns its root's page number, which is 1 for the schema.
-    fn tree(&mut self, tree: Tree, records: Vec<Vec<u8>>, is_schema: bool) -> u32 {
+    /*>>write_tree*/ fn tree(&mut self, tree: Tree, records: Vec<Vec<u8>>, is_schema: bool) -> u32 {
         let cells =
             (1..).zip(records).map(|(rowid, record)| self.cell(tree, rowid, &record)).collect();
         let mut level = Level { cells, right: None };
@@ -136,7 +136,7 @@ impl Writer {
     }
 
     /// Spreads a level over pages, and returns the level above them.
-    fn parents(&mut self, tree: Tree, Level { cells, right }: &Level) -> Level {
+    /*>>write_level*/ fn parents(&mut self, tree: Tree, Level { cells, right }: &Level) -> Level {
         let is_leaf = right.is_none();
         // The leaves of a table keep all rows. Elsewhere the cell between two pages moves up.
         let keeps_all = is_leaf && tree == Tree::Table;
@@ -190,7 +190,7 @@ impl Writer {
         cell
     }
 
-    fn fill(&mut self, number: u32, tree: Tree, cells: &[Vec<u8>], right: Option<[u8; 4]>) {
+    /*>>fill_page*/ fn fill(&mut self, number: u32, tree: Tree, cells: &[Vec<u8>], right: Option<[u8; 4]>) {
         let page = self.page(number);
         let start = if number == 1 { HEADER } else { 0 };
         let put = |page: &mut [u8], offset: usize, number: usize| {
@@ -203,7 +203,8 @@ impl Writer {
             put(page, page_header(right.is_none()) + 2 * index, content);
         }
         page[start] = tree.flag(right.is_none());
-        put(page, 3, cells.len());
+        // The header has the cell count at byte 3, the start of the cells at 5 and the rightmost child at 8.
+put(page, 3, cells.len());
         put(page, 5, content);
         if let Some(right) = right {
             page[start + 8..start + 12].copy_from_slice(&right);
