@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
 /// Number of simulation steps between two checks of the wall clock.
-const STEPS: u64 = 20_000;
+/*>>STEPS_PER_BATCH*/ const STEPS: u64 = 20_000;
 /// The interval between progress reports, in milliseconds.
 const PROGRESS_INTERVAL_MS: f64 = 80.0;
 

@@ -16,7 +16,7 @@ use switchyard_lab::protocol::{
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";
 /// The maximum size of an editable text in bytes, because a browser lays out a text field within a
 /// single frame.
-const EDITED_MAX: usize = 100_000;
+/*>>EDITABLE_BYTES_MAX*/ const EDITED_MAX: usize = 100_000;
 /// The maximum length of a link. The URL is rewritten at every change of options, and must fit into
 /// a message.
 const LINK_MAX: usize = 32_000;
@@ -36,7 +36,7 @@ pub fn catalogue() -> Catalogue {
     };
     let model = |criterion: Criterion| {
         let (name, definition) = definition_of(criterion);
-        ConsistencyModel { key: criterion.name_and_adjective().0.to_owned(), name, definition }
+        ConsistencyModel { key: criterion_key(criterion).to_owned(), name, definition }
     };
     Catalogue {
         groups: Group::ALL
@@ -123,7 +123,7 @@ impl Handler {
         })
     }
 
-    fn show(&mut self, options: &DrawOptions) -> Result<RenderedSource, String> {
+    /*>>render*/ fn show(&mut self, options: &DrawOptions) -> Result<RenderedSource, String> {
         let requested = options.consistency.as_deref().map(criterion).transpose()?;
         let judgement = match self.last_check.take() {
             Some((cached, judgement)) if cached == requested => judgement,
@@ -134,14 +134,14 @@ impl Handler {
         match &judgement {
             CheckResult::Nothing => {}
             CheckResult::Undefined(consistency, reason) => {
-                rendered.consistency = Some(consistency.name_and_adjective().0.to_owned());
+                rendered.consistency = Some(criterion_key(*consistency).to_owned());
                 let headline = text!(
                     "This consistency model does not apply to this history.",
                     "该一致性模型不适用于这段历史。"
                 );
                 let headline = headline.get(options.language).to_owned();
                 let summary = reason.clone();
-                rendered.story = Some(Caption {
+                rendered.caption = Some(Caption {
                     holds: None,
                     headline,
                     summary,
@@ -151,8 +151,8 @@ impl Handler {
             }
             CheckResult::Judged(judged) => {
                 rendered.consistency =
-                    judged.criterion().map(|criterion| criterion.name_and_adjective().0.to_owned());
-                rendered.story = Some(judged.caption(options.language));
+                    judged.criterion().map(|criterion| criterion_key(criterion).to_owned());
+                rendered.caption = Some(judged.caption(options.language));
                 rendered.views = judged.views();
                 rendered.view = options
                     .view
@@ -200,17 +200,21 @@ fn effective_criterion(
     })
 }
 
-fn criterion(key: &str) -> Result<Criterion, String> {
+/*>>parse_criterion*/ fn criterion(key: &str) -> Result<Criterion, String> {
     let keys = || {
         Criterion::all()
-            .map(|criterion| criterion.name_and_adjective().0)
-            .collect::<Vec<_>>()
+            .map(criterion_key).collect::<Vec<_>>()
             .join(", ")
     };
-    Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
+    Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys())) }
+
+/// Returns the name of `criterion` on the command line and in URLs.
+fn criterion_key(criterion: Criterion) -> &'static str {
+let (key, _) = criterion.name_and_adjective();
+key
 }
 
-fn for_view(options: &DrawOptions, view: View) -> Options {
+/*>>diagram_options*/ fn for_view(options: &DrawOptions, view: View) -> Options {
     let DrawOptions { key, window, width, language, theme, .. } = options.clone();
     Options { view, width, language, theme, key, window }
 }
@@ -220,7 +224,7 @@ mod tests {
     use super::*;
     use switchyard_diagram::{Language, Theme};
 
-    const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50\n";
+    /*>>STALE_READ_HISTORY*/ const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50\n";
 
     fn options(consistency: Option<&str>) -> DrawOptions {
         let consistency = consistency.map(str::to_owned);
@@ -243,7 +247,7 @@ mod tests {
         {
             let rendered = handler.show(&options(requested))?;
             assert_eq!(rendered.consistency.as_deref(), Some(judged));
-            assert_eq!(rendered.story.and_then(|caption| caption.holds), Some(holds));
+            assert_eq!(rendered.caption.and_then(|caption| caption.holds), Some(holds));
             assert_eq!(rendered.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
         assert!(

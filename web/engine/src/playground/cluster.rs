@@ -31,7 +31,7 @@ pub async fn reply(question: Question, attached: Vec<web_sys::File>) -> Result<S
 
 /// Reads the attached files. Stops once their total size exceeds `DUMP_LIMIT`, which the core then
 /// reports as an error.
-async fn contents(attached: Vec<web_sys::File>) -> Result<Vec<File>, Refusal> {
+/*>>read_attachments*/ async fn contents(attached: Vec<web_sys::File>) -> Result<Vec<File>, Refusal> {
     let mut files = Vec::new();
     let mut size = 0;
     for file in attached {
