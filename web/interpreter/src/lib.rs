@@ -20,7 +20,7 @@ thread_local! {
     static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
 }
 
-type Js<T = JsValue> = Result<T, JsValue>;
+/*>>JsResult*/ type Js<T = JsValue> = Result<T, JsValue>;
 
 /// Enables scripted policies in this program. `source` is called on demand and returns the
 /// interpreter's URL or bytes.
@@ -96,9 +96,9 @@ fn serve(request: Request<'_>) -> Reply {
 }
 
 /// The exports of the instantiated interpreter.
-struct Loaded {
+/*>>Instance*/ struct Loaded {
     memory: JsValue,
-    buffer: JsValue,
+    /*>>buffer_key*/ buffer: JsValue,
     reserve: Function,
     serve: Function,
     reply: Function,
@@ -147,7 +147,7 @@ async fn fetch() -> Js<Loaded> {
 }
 
 /// Returns the interpreter's bytes, fetching them synchronously if necessary.
-fn read() -> Js {
+/*>>read_blocking*/ fn read() -> Js {
     let source = SOURCE.get()();
     if source.as_string().is_none() {
         return Ok(source);
