@@ -12,7 +12,7 @@ pub struct Query {
     pub view: Option<View>,
     /// The key of a consistency model.
     pub consistency: Option<String>,
-    /// The key of the history to show.
+    /// The data key whose operations are shown, in a history with several keys.
     pub key: Option<String>,
 }
 
@@ -26,7 +26,7 @@ pub fn view_key(view: View) -> &'static str {
 
 impl Query {
     /// Parses a query string, with or without its `?`. Unknown parameters and views are ignored.
-    pub fn read(query: &str) -> Self {
+    /*>>parse*/ pub fn read(query: &str) -> Self {
         let value = |name: &str| {
             let mut pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
             pairs
@@ -43,7 +43,7 @@ impl Query {
         }
     }
 
-    fn pairs(&self) -> String {
+    /*>>query_string*/ fn pairs(&self) -> String {
         let values = [
             ("view", self.view.map(view_key)),
             ("consistency", self.consistency.as_deref()),
@@ -54,7 +54,7 @@ impl Query {
     }
 
     /// Returns the URL that opens the input `link` with these options in the laboratory at `page`.
-    pub fn address(&self, page: &str, link: &str) -> String {
+    /*>>to_url*/ pub fn address(&self, page: &str, link: &str) -> String {
         let part = |prefix: char, text: &str| {
             if text.is_empty() { String::new() } else { format!("{prefix}{text}") }
         };
@@ -63,7 +63,7 @@ impl Query {
 
     /// Returns HTML that embeds the input `link` in another page: as a figure if the embed script
     /// runs, and as an iframe otherwise.
-    pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
+    /*>>embed_snippet*/ pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
         let language_code = language.code();
         let pairs = self.pairs();

@@ -25,10 +25,10 @@ use yew::{Component, Context, Html, NodeRef};
 
 /// The origin of the laboratory's input.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Origin {
-    /// The page's URL, so no new history entry is needed.
+/*>>InputOrigin*/ pub enum Origin {
+    /// The page's URL, or the return from a search result to its scenario. Neither adds an entry to the browser's history.
     Address,
-    /// The list of built-ins.
+    /// The list of built-ins. Errors in reading or saving a file are also given this origin.
     Chooser,
     /// A file. For a workbook with several sheets, `note` names the chosen one.
     File { name: String, note: Option<String> },
@@ -62,7 +62,7 @@ struct SearchTarget {
     condition: String,
     /// Whether the user typed the condition instead of choosing a suggested one.
     typed: bool,
-    /// A counter that increases with each new input, which resets the search components.
+    /// A counter that increases with each new search target, which resets the search components.
     generation: usize,
 }
 
@@ -72,9 +72,9 @@ pub enum Message {
     OpenFile(File),
     Unreadable(String),
     Navigated,
-    Choose(Query),
-    Window(Option<(i64, i64)>),
-    Condition((String, bool)),
+    /*>>SetQuery*/ Choose(Query),
+    /*>>SetTimeWindow*/ Window(Option<(i64, i64)>),
+    /*>>SetCondition*/ Condition((String, bool)),
     Resized,
     ToggleLanguage,
     ToggleEditor,
@@ -190,7 +190,7 @@ impl Component for Lab {
                         &event,
                         self.displayed
                             .as_ref()
-                            .and_then(|displayed| displayed.rendered.story.as_ref()),
+                            .and_then(|displayed| displayed.rendered.caption.as_ref()),
                     );
                 }
                 return false;
@@ -325,7 +325,7 @@ impl Lab {
             });
         }
         if self.embedded && self.displayed.is_none() {
-            host::report_ready(rendered.story.as_ref());
+            host::report_ready(rendered.caption.as_ref());
         }
         let adds_history_entry = is_new && view_settings.origin != Origin::Address;
         let drawing = rendered.drawing.take().map(Rc::new);

@@ -22,7 +22,7 @@ pub fn scroll_into_view(element: &Element) {
 }
 
 /// Focuses and clicks the button that matches `selector`.
-pub fn press(selector: &str) {
+/*>>click_button*/ pub fn press(selector: &str) {
     focus_first(selector);
     if let Some(element) = element(selector) {
         element.unchecked_ref::<HtmlElement>().click();
@@ -81,6 +81,6 @@ pub fn fragment() -> JsString {
 }
 
 /// Downloads `text` as a file called `name`.
-pub fn save(text: &JsString, name: &str) -> Result<(), JsValue> {
+/*>>download_text*/ pub fn save(text: &JsString, name: &str) -> Result<(), JsValue> {
     download(&Blob::new_with_str_sequence(&Array::of1(text))?, name)
 }

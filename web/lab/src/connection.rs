@@ -11,7 +11,7 @@ use yew::Callback;
 pub type Source = JsString;
 
 /// A web worker that answers requests in order. Holds `None` if the browser refused to start it.
-pub struct Connection(Option<Worker>);
+/*>>WorkerConnection*/ pub struct Connection(Option<Worker>);
 
 impl Connection {
     /// Starts a worker. A failure to start is reported as [`Reply::Lost`], like any later failure.

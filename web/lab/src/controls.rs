@@ -39,10 +39,10 @@ pub fn Select(props: &SelectProps) -> Html {
     html! { <select ref={node} id={&props.id} data-testid={&props.id} {onchange}>{ props.children.clone() }</select> }
 }
 
-/// The properties of [`Number`], a field for an integer from 1 to `max`. The browser holds the
+/// The properties of [`NumberField`], a field for an integer from 1 to `max`. The browser holds the
 /// typed value and validates it on submit.
 #[derive(PartialEq, Properties)]
-pub struct NumberProps {
+pub struct NumberFieldProps {
     /// The reference through which [`number_value`] reads the field.
     pub node: NodeRef,
     /// The field's test ID.
@@ -57,7 +57,7 @@ pub struct NumberProps {
 
 /// A labelled field for a number.
 #[component]
-pub fn Number(props: &NumberProps) -> Html {
+pub fn NumberField(props: &NumberFieldProps) -> Html {
     html! {
         <label>{ &props.label }
             <input ref={&props.node} type="number" min="1" max={props.max.to_string()} placeholder={props.placeholder.clone()} data-testid={&props.id} />
@@ -65,7 +65,7 @@ pub fn Number(props: &NumberProps) -> Html {
     }
 }
 
-/// Returns the value of a [`Number`] field, or `None` if it is empty or below 1.
+/// Returns the value of a [`NumberField`] field, or `None` if it is empty or below 1.
 pub fn number_value(node: &NodeRef) -> Option<u64> {
     let value = node.cast::<HtmlInputElement>()?.value_as_number();
     (value >= 1.0).then_some(value as u64)
@@ -100,7 +100,7 @@ pub fn icon_button(
 }
 
 /// Renders a tick, a cross, or a question mark for an unknown verdict.
-pub fn verdict_sign(holds: Option<bool>) -> Html {
+/*>>verdict_icon*/ pub fn verdict_sign(holds: Option<bool>) -> Html {
     let (class, path) = match holds {
         Some(true) => ("sign good", "M4.5 8.4l2.4 2.4 4.6-5.2"),
         Some(false) => ("sign bad", "M5.2 5.2l5.6 5.6M10.8 5.2l-5.6 5.6"),

@@ -93,7 +93,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
 }
 
 /// Extracts the line number from an error message.
-fn line_of(error: &str) -> Option<usize> {
+/*>>error_line_number*/ fn line_of(error: &str) -> Option<usize> {
     error
         .split("line ")
         .skip(1)

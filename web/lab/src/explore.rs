@@ -2,7 +2,7 @@
 
 use crate::connection::{Connection, Source};
 use crate::controls::{
-    Number, error_alert, format_count, number_value, verdict_sign, worker_lost_message,
+    NumberField, error_alert, format_count, number_value, verdict_sign, worker_lost_message,
 };
 use crate::protocol::{Exploration, Outcome, Reply, Request};
 use switchyard_diagram::Language;
@@ -106,8 +106,8 @@ impl Component for Explore {
                     "模型检验：按广度优先访问所有可达的状态，因此找到的反例一定最短。"
                 ) }</p>
                 <form class="fields" {onsubmit} novalidate={running}>
-                    <Number node={&self.states} id="states" label={translate!(language, "States", "状态数")} placeholder={format_count(STATES_DEFAULT)} max={STATES_MAX} />
-                    <Number node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} placeholder={translate!(language, "any", "不限")} max={DEPTH_MAX} />
+                    <NumberField node={&self.states} id="states" label={translate!(language, "States", "状态数")} placeholder={format_count(STATES_DEFAULT)} max={STATES_MAX} />
+                    <NumberField node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} placeholder={translate!(language, "any", "不限")} max={DEPTH_MAX} />
                     <button class={(!running).then_some("main")} id="explore" data-testid="explore">
                         { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Explore", "遍历") } }
                     </button>

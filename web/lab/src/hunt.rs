@@ -5,7 +5,7 @@ mod ranges;
 
 use crate::connection::{Connection, Source};
 use crate::controls::{
-    Number, Select, error_alert, format_count, number_value, worker_lost_message,
+    NumberField, Select, error_alert, format_count, number_value, worker_lost_message,
 };
 use crate::protocol::{Counterexample, Reply, Request};
 use js_sys::Date;
@@ -76,7 +76,7 @@ enum State {
     Failed(String),
 }
 
-fn cores() -> usize {
+/*>>max_threads*/ fn cores() -> usize {
     switchyard_browser::cores().min(THREADS_MAX)
 }
 
@@ -120,8 +120,8 @@ impl Component for Hunt {
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
-                        <Number node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} placeholder={format_count(SEEDS_DEFAULT)} max={SEEDS_MAX} />
-                        <Number node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={cores() as u64} />
+                        <NumberField node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} placeholder={format_count(SEEDS_DEFAULT)} max={SEEDS_MAX} />
+                        <NumberField node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={cores() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Hunt", "搜寻") } }
                         </button>

@@ -29,21 +29,25 @@ impl<'p> Pager<'p> {
 
     /// Returns the last page that starts before the window, so that paging skips nothing.
     fn previous(self) -> Option<Window> {
-        self.pages.iter().rev().find(|page| page.0 < self.window.0).copied()
+        let (window_start, _) = self.window;
+self.pages.iter().rev().find(|(start, _)| *start < window_start).copied()
     }
 
     fn next(self) -> Option<Window> {
-        self.pages.iter().find(|page| page.1 > self.window.1).copied()
+        let (_, window_end) = self.window;
+self.pages.iter().find(|(_, end)| *end > window_end).copied()
     }
 
     /// Returns the 1-based numbers of the first and the last page that the window overlaps.
-    fn numbers(self) -> (usize, usize) {
-        let first = self.pages.partition_point(|page| page.0 <= self.window.0).max(1);
-        (first, self.pages.partition_point(|page| page.0 < self.window.1).max(first))
+    /*>>page_numbers*/ fn numbers(self) -> (usize, usize) {
+        let (window_start, window_end) = self.window;
+let first = self.pages.partition_point(|(start, _)| *start <= window_start).max(1);
+        (first, self.pages.partition_point(|(start, _)| *start < window_end).max(first))
     }
 
     fn is_on_a_page(self) -> bool {
-        self.pages[self.numbers().0 - 1] == self.window
+        let (first, _) = self.numbers();
+self.pages[first - 1] == self.window
     }
 
     /// Describes the current position for a screen reader.

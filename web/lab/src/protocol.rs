@@ -47,7 +47,7 @@ pub struct DrawOptions {
     pub consistency: Option<String>,
     /// The diagram to draw: operations or messages.
     pub view: Option<View>,
-    /// The key of the history to draw.
+    /// The data key whose operations are drawn, in a history with several keys.
     pub key: Option<String>,
     /// The start and end of the displayed time range.
     pub window: Option<(i64, i64)>,
@@ -65,11 +65,11 @@ pub enum Reply {
     /// The worker has started and accepts requests.
     Ready(Catalogue),
     /// A source with its caption and picture.
-    Shown(Box<RenderedSource>),
+    /*>>Rendered*/ Shown(Box<RenderedSource>),
     /// An SVG file.
     Figure(String),
     /// The number of seeds of the current range tried so far.
-    Tried(u64),
+    /*>>SeedsTried*/ Tried(u64),
     /// The result of searching a range of seeds.
     Hunted(Option<Counterexample>),
     /// The progress of an exploration, with its properties still empty.
@@ -82,7 +82,7 @@ pub enum Reply {
     Refused(String),
     /// The browser's error message for a worker that failed to load or has crashed. The page
     /// creates this reply itself.
-    Lost(String),
+    /*>>WorkerLost*/ Lost(String),
 }
 
 /// The built-in examples and consistency models that the user can choose from.
@@ -117,7 +117,7 @@ pub struct SourceInfo {
     /// The URL fragment that opens the source, or `None` if it is too long.
     pub link: Option<String>,
     /// The URL fragment that opens the source in the playground, if it is a scheduler scenario.
-    pub playground: Option<String>,
+    /*>>playground_link*/ pub playground: Option<String>,
     /// The suggested conditions for a seed search. Empty if the source cannot be searched.
     pub conditions: Vec<Text>,
     /// Whether all interleavings of the source can be explored.
@@ -128,9 +128,10 @@ pub struct SourceInfo {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RenderedSource {
     /// The source's metadata.
-    pub about: SourceInfo,
+    /*>>info*/ pub about: SourceInfo,
     /// The verdict and its explanation, or `None` for a scheduler scenario.
-    pub story: Option<Caption>,
+    #[serde(rename = "story")]
+pub caption: Option<Caption>,
     /// The picture, or `None` if there is nothing to draw.
     pub drawing: Option<Drawing>,
     /// Consecutive time windows that cover the whole view. Empty if the drawing already shows all
@@ -159,7 +160,7 @@ pub struct Counterexample {
     /// The text of the scenario that reproduces the run.
     pub text: String,
     /// The run's URL fragment in the playground, if it is displayed there.
-    pub playground: Option<String>,
+    /*>>playground_link*/ pub playground: Option<String>,
     /// A step-by-step description of the run.
     pub storyboard: Vec<Text>,
 }

@@ -12,7 +12,7 @@ use switchyard_diagram::{Caption, Drawing, View};
 use switchyard_text::translate;
 use yew::{Context, Html, classes, html};
 
-/// The maximum number of selectable items (stops) for which a picture needs no zoom controls.
+/// The maximum number of selectable items (stops) for which a picture that shows its whole time range needs no zoom controls.
 const UNZOOMED_STOPS_MAX: usize = 40;
 
 impl Lab {
@@ -30,7 +30,7 @@ impl Lab {
         let awaits_search = displayed.rendered.consistency.is_none()
             && displayed.drawing.is_none()
             && (about.explorable || !about.conditions.is_empty());
-        let Some(caption) = displayed.rendered.story.as_ref().filter(|_| !awaits_search) else {
+        let Some(caption) = displayed.rendered.caption.as_ref().filter(|_| !awaits_search) else {
             return self.placeholder(displayed);
         };
         html! {
@@ -104,7 +104,7 @@ impl Lab {
         }
     }
 
-    fn choices(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
+    /*>>display_controls*/ fn choices(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let language = self.language;
         let rendered = &displayed.rendered;
         // The URL may use an alias of the model, which the worker resolves.
@@ -115,7 +115,7 @@ impl Lab {
             })
             .filter(|_| rendered.consistency.is_some());
         // Omit the model's definition if the summary already contains it.
-        let summary = rendered.story.as_ref().map_or("", |caption| &caption.summary);
+        let summary = rendered.caption.as_ref().map_or("", |caption| &caption.summary);
         let definition = model
             .map(|model| model.definition.get(language))
             .filter(|definition| !summary.contains(definition));

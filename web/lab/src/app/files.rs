@@ -65,7 +65,7 @@ pub(super) fn dropped_file(event: &Event) -> Option<File> {
 }
 
 /// Reads `file`. A file for the playground is handed over to it, unless this page is `embedded`.
-pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
+/*>>open_file*/ pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
     let name = file.name();
     let head = head(&file).await.unwrap_or_default();
     let is_for_playground = SiteSection::for_file(&name, &head) == Some(SiteSection::Playground);
@@ -86,14 +86,14 @@ pub(super) async fn open(file: File, language: Language, embedded: bool) -> Opti
     })
 }
 
-async fn head(file: &File) -> Option<Vec<u8>> {
+/*>>read_head*/ async fn head(file: &File) -> Option<Vec<u8>> {
     let buffer = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer())
         .await
         .ok()?;
     Some(Uint8Array::new(&buffer).to_vec())
 }
 
-async fn hand_over(file: &File) -> Option<JsValue> {
+/*>>open_in_playground*/ async fn hand_over(file: &File) -> Option<JsValue> {
     JsFuture::from(switchyard_browser::hand_over(
         &Array::of1(file),
         SiteSection::Playground.folder(),

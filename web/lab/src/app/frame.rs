@@ -161,7 +161,7 @@ impl Lab {
         }
     }
 
-    fn searches(
+    /*>>search_panels*/ fn searches(
         &self,
         cx: &Context<Self>,
         SearchTarget { source, about, condition, typed, generation }: &SearchTarget,
@@ -182,14 +182,14 @@ impl Lab {
     /// Renders the panel that samples continuations of a randomised run. The first suggested
     /// condition is a violation, so the panel is hidden if that condition is selected and the run
     /// has no violation.
-    fn futures(
+    /*>>futures_panel*/ fn futures(
         &self,
         displayed: &Displayed,
         SearchTarget { about, condition, .. }: &SearchTarget,
     ) -> Html {
         let holds = displayed
             .rendered
-            .story
+            .caption
             .as_ref()
             .map_or(displayed.view_settings.origin != Origin::Search, |caption| {
                 caption.holds != Some(false)
@@ -208,7 +208,7 @@ impl Lab {
         html! { <Futures source={displayed.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&displayed.view_settings)} /> }
     }
 
-    fn share(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
+    /*>>share_panel*/ fn share(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let query =
             Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
         let link = self.link().filter(|_| displayed.drawing.is_some());
@@ -220,7 +220,7 @@ impl Lab {
         html! { <Share address={self.address()} {snippet} {save_figure} {save_text} language={self.language} /> }
     }
 
-    fn files(&self) -> Html {
+    /*>>file_formats_help*/ fn files(&self) -> Html {
         html! {
             <section aria-labelledby="files-title">
                 <h2 id="files-title">{ translate!(self.language, "Your own files", "你自己的文件") }</h2>

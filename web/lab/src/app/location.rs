@@ -13,12 +13,12 @@ pub(super) fn settings_from_address() -> ViewSettings {
 
 impl Lab {
     /// Returns the URL fragment of the displayed input.
-    pub(super) fn link(&self) -> Option<&str> {
+    /*>>url_fragment*/ pub(super) fn link(&self) -> Option<&str> {
         self.displayed.as_ref()?.rendered.about.link.as_deref()
     }
 
     /// Returns the full URL of the displayed view.
-    pub(super) fn address(&self) -> Option<String> {
+    /*>>current_url*/ pub(super) fn address(&self) -> Option<String> {
         Some(
             self.displayed
                 .as_ref()?
@@ -28,8 +28,7 @@ impl Lab {
         )
     }
 
-    /// Updates the browser's URL. `adds_history_entry` is true for a new input, and false for
-    /// another view of the same one.
+    /// Updates the browser's URL. Pushes a history entry if `adds_history_entry` is true, and otherwise replaces the current one.
     pub(super) fn write_address(&self, adds_history_entry: bool) {
         let address = self.address().unwrap_or_else(browser::page_url);
         let window = browser::window();

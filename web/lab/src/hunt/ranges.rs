@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// The bounds of a range's length. Ranges start short, because a scheduler run takes long, and grow
 /// with the number of seeds already assigned.
-const LENGTH: Range<u64> = 4..2048;
+/*>>RANGE_LENGTH_BOUNDS*/ const LENGTH: Range<u64> = 4..2048;
 
 /// The progress of one seed search.
 #[derive(Debug)]
@@ -36,6 +36,7 @@ impl SeedRanges {
         if self.best.is_some() || self.next == self.end {
             return None;
         }
+        // A range is a quarter of what each thread has been given so far, on average.
         let length = (self.next / (4 * self.running.len() as u64)).clamp(LENGTH.start, LENGTH.end);
         let range = self.next..self.end.min(self.next + length);
         self.next = range.end;
@@ -44,7 +45,7 @@ impl SeedRanges {
     }
 
     /// Records that `thread` has tried `tried` seeds of its range.
-    pub fn advance(&mut self, thread: usize, tried: u64) {
+    /*>>record_progress*/ pub fn advance(&mut self, thread: usize, tried: u64) {
         if let Some((range, progress)) = &mut self.running[thread] {
             *progress = tried.min(range.end - range.start);
         }
@@ -69,7 +70,7 @@ impl SeedRanges {
     }
 
     /// Returns the total number of seeds.
-    pub fn end(&self) -> u64 {
+    /*>>seed_count*/ pub fn end(&self) -> u64 {
         self.end
     }
 
@@ -83,7 +84,7 @@ impl SeedRanges {
     }
 
     /// Returns the counterexample with the lowest seed so far.
-    pub fn best(&self) -> Option<&Counterexample> {
+    /*>>best_counterexample*/ pub fn best(&self) -> Option<&Counterexample> {
         self.best.as_ref()
     }
 }
