@@ -91,7 +91,7 @@ struct ParamEntry {
 
 /// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
-pub fn declare(out: &mut crate::typescript::Declarations) {
+/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<BuiltinScenario>();
     out.declare_output::<Families>();
 }

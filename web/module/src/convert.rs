@@ -40,8 +40,7 @@ pub struct Options {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Limits {
-    /// The maximum number of events, 10 million by default. A run stops after the step that reaches
-    /// this number, or after eight times as many steps, since some steps emit no event.
+    /// The limit on events, 10 million by default. A run stops shortly after it reaches this number, or after eight times as many steps, since some steps emit no event.
     pub max_events: Option<u64>,
 }
 
@@ -92,7 +91,7 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
 ///
 /// # Errors
 /// Returns an error if a field is unknown or has the wrong type.
-pub fn options<T: DeserializeOwned + Default>(argument: &JsValue) -> Result<T, Thrown> {
+/*>>parse_options*/ pub fn options<T: DeserializeOwned + Default>(argument: &JsValue) -> Result<T, Thrown> {
     if argument.is_undefined() || argument.is_null() {
         return Ok(T::default());
     }
@@ -104,7 +103,7 @@ pub fn options<T: DeserializeOwned + Default>(argument: &JsValue) -> Result<T, T
 ///
 /// # Errors
 /// Returns an error if `argument` has neither form.
-pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
+/*>>parse_time*/ pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
     let parsed = match (argument.as_f64(), argument.as_string()) {
         (Some(f64::INFINITY), _) => return Ok(Time::NEVER),
         (Some(seconds), _) => seconds.to_string().parse::<Time>(),
@@ -120,7 +119,7 @@ pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
 
 /// Returns a string unchanged or an object as JSON, and whether `argument` was a string. The core
 /// parses both and locates errors in them.
-fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
+/*>>argument_text*/ fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
     if let Some(text) = argument.as_string() {
         return Ok((text, true));
     }
@@ -136,7 +135,7 @@ fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
 }
 
 /// Clears the error's line and column if the input was an object, which has no lines.
-fn locate_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
+/*>>keep_position_if_text*/ fn locate_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
     if is_text { error } else { ScenarioError { line: 0, column: 0, ..error } }
 }
 
@@ -144,7 +143,7 @@ fn locate_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
 ///
 /// # Errors
 /// Returns an error if `argument` is not a valid input.
-pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
+/*>>parse_input*/ pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
     let (text, is_text) = text(argument, "an input such as \"crash: w1\"")?;
     from_text(&text).map_err(|error| locate_if_text(error, is_text).into())
 }
@@ -154,7 +153,7 @@ pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
 ///
 /// # Errors
 /// Returns an error for the first problem in the scenario.
-pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
+/*>>parse_scenario*/ pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
     let (text, is_text) = text(argument, "a scenario")?;
     let mut overrides: Vec<_> =
         options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
@@ -174,7 +173,7 @@ pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thro
 }
 
 /// Records `seed` for panic reports, or rejects it if JavaScript cannot represent it exactly.
-fn note_seed(seed: u64) -> Result<(), Thrown> {
+/*>>check_and_record_seed*/ fn note_seed(seed: u64) -> Result<(), Thrown> {
     if seed > SEED_MAX {
         let message =
             format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
@@ -188,20 +187,19 @@ fn note_seed(seed: u64) -> Result<(), Thrown> {
     Ok(())
 }
 
-/// Creates a session at its start, or at a link's position. If a link's run differs in this
-/// version, also returns a message about where it diverges.
+/// Creates a session at its start, or at a link's position if `options` overrides nothing. If such a link's run differs in this version, also returns a message about where it diverges.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`scenario`].
-pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
+/*>>open_session*/ pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
     let has_no_overrides =
         options.set.is_empty() && options.until.is_none() && options.seed.is_none();
     match argument.as_string().filter(|text| has_no_overrides && link::is_link(text)) {
         Some(text) => {
             let shared = RunLink::decode(&text)?;
             note_seed(shared.link.scenario.seed)?;
-            let (session, departure) = shared.open()?;
-            Ok((session, departure.map(|departure| departure.to_string())))
+            let (session, divergence) = shared.open()?;
+            Ok((session, divergence.map(|divergence| divergence.to_string())))
         }
         None => Ok((Session::from_config(scenario(argument, options)?)?, None)),
     }

@@ -28,7 +28,7 @@ extern "C" {
 }
 
 /// A JavaScript error to throw to the caller.
-pub struct Thrown(Error);
+/*>>JsException*/ pub struct Thrown(Error);
 
 impl From<Thrown> for JsValue {
     fn from(thrown: Thrown) -> Self {
@@ -45,7 +45,7 @@ impl Thrown {
     }
 
     /// Creates a `TypeError` for an invalid argument.
-    pub fn argument(message: &str) -> Self {
+    /*>>invalid_argument*/ pub fn argument(message: &str) -> Self {
         Self::new("TypeError", message)
     }
 

@@ -45,12 +45,12 @@ struct RunOptions {
 
 /// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
-pub fn declare(out: &mut crate::typescript::Declarations) {
+/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
 }
 
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object.
-pub fn report(
+/*>>outcome_to_js*/ pub fn report(
     config: &RunConfig,
     view: &View,
     world: &World,

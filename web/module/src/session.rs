@@ -43,7 +43,7 @@ struct Branch {
 
 /// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
-pub fn declare(out: &mut crate::typescript::Declarations) {
+/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Branch>();
 }
 
@@ -346,7 +346,7 @@ impl Session {
 }
 
 impl Session {
-    fn next(&self) -> u64 {
+    /*>>event_count*/ fn next(&self) -> u64 {
         self.inner.world().next_seq().0
     }
 

@@ -56,7 +56,7 @@ struct ClassReport<'a> {
 
 /// Registers this module's input and output types for `types.d.ts`.
 #[cfg(test)]
-pub fn declare(out: &mut crate::typescript::Declarations) {
+/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
     out.declare_input::<HomeworkOptions>();
     out.declare_input::<ClassOptions>();
     out.declare_output::<HomeworkPages>();

@@ -27,10 +27,10 @@ const OUTPUT_NAMES: [(&str, &str); 3] =
     [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
 
 /// Types that are written by hand, in [`HEAD`].
-const BY_HAND: [&str; 3] = ["Seconds", "Time", "Duration"];
+/*>>HANDWRITTEN_TYPES*/ const BY_HAND: [&str; 3] = ["Seconds", "Time", "Duration"];
 
 /// Constants whose doc links are replaced by their values.
-const VALUES: [(&str, usize); 5] = [
+/*>>INLINED_CONSTANTS*/ const VALUES: [(&str, usize); 5] = [
     ("SHOWN", SHOWN),
     ("LOG_SHOWN", LOG_SHOWN),
     ("CANDIDATES", CANDIDATES),
@@ -38,7 +38,7 @@ const VALUES: [(&str, usize); 5] = [
     ("LATENCY_BUCKETS", LATENCY_BUCKETS),
 ];
 
-/// The maximum length of an object type on one line, and of a comment line.
+/// The maximum length of an object type on one line, and of a comment line without its markers.
 const WIDTH: usize = 100;
 
 /// The collected schemas of the output and input types.
