@@ -113,10 +113,10 @@ verbs! {
 
 /// The group under which an action is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
+/*>>ActionGroup*/ pub enum Group {
     /// Actions that move through simulated time.
     Time,
-    /// Actions on the selected worker.
+    /// Actions on the selection: a worker, a control node or a service.
     Node,
     /// Actions on the page as a whole.
     Page,
@@ -132,18 +132,18 @@ pub struct Action {
     pub label: Text,
     /// The keyboard shortcuts. Each is a `KeyboardEvent.key` value, prefixed with `Shift+` or
     /// `Ctrl+` where the modifier matters.
-    pub keys: &'static [&'static str],
+    /*>>shortcuts*/ pub keys: &'static [&'static str],
     /// The group under which the action is listed.
     pub group: Group,
 }
 
 /// Returns the action whose string identifier is `key`.
-pub fn action(key: &str) -> Option<&'static Action> {
+/*>>find_action*/ pub fn action(key: &str) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.key == key)
 }
 
 /// Formats a shortcut from [`Action::keys`] for the help sheet and tooltips.
-pub fn key_label(key: &str) -> String {
+/*>>shortcut_label*/ pub fn key_label(key: &str) -> String {
     if let Some(key) = key.strip_prefix("Ctrl+") {
         return format!("Ctrl {}", key_label(key).to_ascii_uppercase());
     }

@@ -18,14 +18,13 @@ pub enum Slot {
 pub struct Wire {
     /// The positions at which the wire leaves the previous column and enters this one, from 0 to 1.
     pub ends: [f64; 2],
-    /// The wire's request rate relative to the highest rate, from 0 to 1.
+    /// The wire's request rate relative to the highest rate, from 0 to 1. It is 0.5 if the rate is unknown.
     pub weight: f64,
-    /// The requests per second, if known, and the probability of the call. Set only on the last
-    /// segment of a call.
+    /// The requests per second, if known, and the probability of the call. Set only on the last segment of a call between tiers.
     pub label: Option<(Option<f64>, f64)>,
     /// The index of the workload source that the clients call. Set only on the first segment from
     /// the clients.
-    pub entry: Option<usize>,
+    /*>>entry_source*/ pub entry: Option<usize>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,7 +34,7 @@ pub struct Column {
     pub slots: Vec<Slot>,
 }
 
-pub fn columns(system: &System) -> Vec<Column> {
+/*>>layout_columns*/ pub fn columns(system: &System) -> Vec<Column> {
     let depth = |tier: usize| system.tiers[tier].depth;
     let mut columns = vec![
         Column::default();
@@ -49,9 +48,9 @@ pub fn columns(system: &System) -> Vec<Column> {
     // Each edge is (calling source, called source, rate, probability).
     let mut edges: Vec<_> =
         system.entries().map(|source| (None, source, system.arrival_rate(source), 1.0)).collect();
-    edges.dedup_by(|later, first| {
-        let is_same_tier = system.tier_of(later.1) == system.tier_of(first.1);
-        first.2 = if is_same_tier { first.2.zip(later.2).map(|(a, b)| a + b) } else { first.2 };
+    edges.dedup_by(|(_, later_source, later_rate, _), (_, source, rate, _)| {
+let is_same_tier = system.tier_of(*later_source) == system.tier_of(*source);
+*rate = if is_same_tier { rate.zip(*later_rate).map(|(a, b)| a + b) } else { *rate };
         is_same_tier
     });
     for (source, rate) in system.rates.iter().enumerate() {
@@ -62,7 +61,7 @@ pub fn columns(system: &System) -> Vec<Column> {
                 .map(|(to, p)| (Some(source), to, rate.map(|rate| rate * p), p)),
         );
     }
-    let max_rate = edges.iter().filter_map(|edge| edge.2).fold(f64::MIN_POSITIVE, f64::max);
+    let max_rate = edges.iter().filter_map(|(_, _, rate, _)| *rate).fold(f64::MIN_POSITIVE, f64::max);
     for (caller, callee, rate, probability) in edges {
         let from = caller.map(|source| system.tier_of(source));
         let to = system.tier_of(callee);

@@ -15,7 +15,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 const HEADROOM: f64 = 4.0;
 
 /// Draws the trials that the search has completed so far.
-pub fn draw_curve(
+/*>>draw_capacity_curve*/ pub fn draw_curve(
     svg: &mut SvgBuilder,
     area: Area,
     lang: Lang,
@@ -33,6 +33,7 @@ pub fn draw_curve(
             .filter_map(|(_, trials)| trials.estimate())
             .map(|estimate| estimate.mean)
     };
+    // The axis covers at least 1.6 times the goal, and has a margin of 15 % on top.
     let y_max =
         means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
     let plotted_value = |mean: Option<f64>| mean.filter(|mean| *mean <= y_max).unwrap_or(f64::NAN);
@@ -44,11 +45,11 @@ pub fn draw_curve(
         })
         .collect();
     let series = [Series::new("", points, Style::line(Colour::Soft, 1.5))];
-    // Drop tick labels that are too close to the previous one.
+    // Drop tick labels that are within about 44 px of the previous one.
     let step = (f64::from(high - low + 1) * 44.0 / area.width).ceil();
     let mut ticks: Vec<_> =
         findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
-    ticks.dedup_by(|later, first| later.0 - first.0 < step);
+    ticks.dedup_by(|(later, _), (previous, _)| *later - *previous < step);
     let title =
         lang.fill(Text::BuildCurve, &[Goal::name(lang, goal.statistic()), &variable.label(lang)]);
     let y_ticks = vec![(0.0, "0".to_owned()), (y_max, String::new())];
@@ -72,7 +73,7 @@ pub fn draw_curve(
     );
     for (value, trials) in &findings.trials {
         let x = scale.x(f64::from(*value));
-        let estimate = trials.estimate().filter(|it| it.mean <= y_max);
+        let estimate = trials.estimate().filter(|estimate| estimate.mean <= y_max);
         let colour =
             if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
         let Some(estimate) = estimate else {

@@ -20,9 +20,9 @@ pub enum Edit {
     Retries(usize, u32),
     Calls(usize, Vec<Call>),
     /// Adds a tier that the source calls.
-    AddBehind(usize),
+    /*>>AddDownstream*/ AddBehind(usize),
     /// Adds a tier that takes over the source's clients and calls the source.
-    AddInFront(usize),
+    /*>>AddUpstream*/ AddInFront(usize),
     Remove(usize),
     Rename(usize, String),
     /// Turns autoscaling on or off. The index is that of a tier.
@@ -37,7 +37,7 @@ pub enum Edit {
 impl Edit {
     /// Creates an edit that sets `path` to the user's `text`. The text is always treated as a
     /// single scalar; empty text restores the default.
-    pub fn typed(path: &str, text: &str) -> Self {
+    /*>>set_from_text*/ pub fn typed(path: &str, text: &str) -> Self {
         Self::Set(path.to_owned(), to_yaml_scalar(text))
     }
 
@@ -77,7 +77,7 @@ impl Edit {
                 config
                     .scenario
                     .expect
-                    .retain(|metric, _| system.goal.as_ref().is_none_or(|it| it.metric != *metric));
+                    .retain(|metric, _| system.goal.as_ref().is_none_or(|goal| goal.metric != *metric));
                 if !max.trim().is_empty() {
                     let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(
                         &to_yaml_scalar(max),

@@ -57,10 +57,11 @@ impl FaultKind {
 
 impl Fault {
     /// Returns the faults in `script`, each with the indexes of its steps.
-    pub(super) fn all(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
+    /*>>from_script*/ pub(super) fn all(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
         let mut faults: Vec<(Self, Vec<usize>)> = Vec::new();
         for (index, Step { at, input }) in script.iter().enumerate() {
-            let is_ended = |fault: &Self| {
+            // The second of a fault's inputs is the one that ends it.
+let is_ended = |fault: &Self| {
                 fault.to.is_none()
                     && fault.from <= *at
                     && fault.kind.inputs(&fault.node)[1] == *input
@@ -94,10 +95,10 @@ impl Fault {
         }
     }
 
-    /// Returns the fault with its start and end shifted by the given microseconds, clamped to a run
-    /// that ends at `end`. A fault that is stretched to `end` becomes permanent.
+    /// Returns the fault moved or resized within a run that ends at `end`. A non-zero `start_shift` moves the whole fault by that many microseconds, and `end_shift` is then ignored. Otherwise `end_shift` moves only its end, and a fault that is stretched to `end` becomes permanent.
     #[must_use]
-    pub fn moved(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
+    /*>>moved_or_resized*/ pub fn moved(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
+        // A resized fault lasts at least 1 % of the run.
         let min_length = (end.0 / 100).max(1);
         let length = self.to.map_or(min_length, |to| to.0 - self.from.0);
         let from = self
