@@ -3,7 +3,7 @@
 
 /// A construct that encloses the scan position: a key with its column, or a bracket.
 #[derive(Clone, Copy)]
-enum Open<'a> {
+/*>>Scope*/ enum Open<'a> {
     Key(&'a str, usize),
     Bracket,
 }
@@ -18,9 +18,9 @@ pub fn field_at(text: &str, caret: usize) -> String {
     let caret = byte_offset.unwrap_or(text.len());
     let mut open = Vec::new();
     let mut depth = 0;
-    // `terminator` is the byte that ends the current quoted string or comment.
     let mut line_start = 0;
     let mut scalar_start = None;
+    // The byte that ends the current quoted string or comment.
     let mut terminator = None;
     let bytes = text.as_bytes();
     for (offset, &byte) in bytes.iter().enumerate() {

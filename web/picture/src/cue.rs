@@ -29,18 +29,18 @@ pub struct Cue {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CueTopic {
     /// The question of which node leads after this event.
-    Leader(Seq),
+    /*>>LeaderQuestion*/ Leader(Seq),
     /// The question of whether the node that becomes a candidate in this event wins the election.
-    Vote(Seq),
+    /*>>ElectionQuestion*/ Vote(Seq),
     /// The question of what happens to the tasks on the worker that crashes or pauses in this
     /// event.
-    Tasks(Seq),
+    /*>>LostTasksQuestion*/ Tasks(Seq),
     /// The question of whether the protocol's invariants hold.
-    Invariants,
+    /*>>InvariantsQuestion*/ Invariants,
     /// The question of whether this stop condition becomes true.
-    Stop(Rc<str>),
+    /*>>StopQuestion*/ Stop(Rc<str>),
     /// The question of which waiting task runs next. The event is the answer.
-    Next(Seq),
+    /*>>NextTaskQuestion*/ Next(Seq),
     /// An outcome: the stop condition became true at this event.
     StopHit(Rc<str>, Seq),
     /// An outcome, described by this event.
@@ -50,17 +50,16 @@ pub enum CueTopic {
 /// The cues of one branch of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cues {
-    /// The version of the branch from which the cues were derived; see
-    /// [`switchyard::session::Session::revision`].
-    edition: u64,
-    next: Seq,
+    /// The revision of the branch from which the cues were derived; see [`switchyard::session::Session::revision`].
+    /*>>revision*/ edition: u64,
+    /*>>next_seq*/ next: Seq,
     /// The cues, always sorted by time.
     cues: Vec<Cue>,
     leader: Option<ReplicaId>,
     /// Whether it is currently undecided which node leads.
     is_leader_unknown: bool,
     /// Workers that crashed with tasks or were paused, and have not yet restarted or resumed.
-    lost: Vec<NodeId>,
+    /*>>failed_workers*/ lost: Vec<NodeId>,
     /// Whether every choice between waiting tasks gets a question.
     asks_each_choice: bool,
 }
@@ -70,7 +69,7 @@ const EXERCISE_TASKS_MAX: usize = 24;
 
 /// Returns whether `scenario` is a textbook scheduling exercise, with only a few explicitly listed
 /// tasks.
-pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
+/*>>is_textbook_exercise*/ pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     let tasks = scenario.workload.iter().map(|source| source.tasks.len());
     let all_listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
     all_listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
@@ -82,11 +81,11 @@ impl Cues {
         Self { edition: u64::MAX, asks_each_choice: is_exercise(scenario), ..Self::default() }
     }
 
-    /// Processes the new events of `trace`. Starts over if `edition` has changed.
-    pub fn update(&mut self, edition: u64, trace: &Trace) {
-        if edition != self.edition {
+    /// Processes the new events of `trace`. Starts over if `revision` has changed.
+    pub fn update(&mut self, revision: u64, trace: &Trace) {
+        if revision != self.edition {
             *self = Self {
-                edition,
+                edition: revision,
                 is_leader_unknown: true,
                 asks_each_choice: self.asks_each_choice,
                 ..Self::default()
@@ -99,7 +98,7 @@ impl Cues {
     }
 
     /// Returns the last cue at or before `now`.
-    pub fn last(&self, now: Time) -> Option<&Cue> {
+    /*>>latest_at*/ pub fn last(&self, now: Time) -> Option<&Cue> {
         self.until(now).last()
     }
 
@@ -200,14 +199,13 @@ impl Cues {
     }
 }
 
-/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long
-/// interval is played. `second` is the simulated time per real second.
-pub fn playback_start(from: Time, to: Time, second: Duration) -> Time {
+/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long interval is played.
+pub fn playback_start(from: Time, to: Time, simulated_per_second: Duration) -> Time {
     const WATCHED_SECONDS_MAX: u64 = 8;
     const LEAD_IN_SECONDS: u64 = 3;
-    if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 {
+    if to.since(from).0 <= WATCHED_SECONDS_MAX * simulated_per_second.0 {
         from
     } else {
-        Time(to.0 - LEAD_IN_SECONDS * second.0)
+        Time(to.0 - LEAD_IN_SECONDS * simulated_per_second.0)
     }
 }

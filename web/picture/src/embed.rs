@@ -35,7 +35,7 @@ const EXERCISE_SCREEN_HEIGHT: u32 = 600;
 #[derive(Clone, Debug, PartialEq)]
 pub struct EmbedOptions {
     /// The views and controls to show.
-    pub embed: EmbedLayout,
+    /*>>layout*/ pub embed: EmbedLayout,
     /// The scenario to run: a built-in key, scenario text, or the text of a share link. Empty
     /// selects the default scenario.
     pub scenario: String,
@@ -84,11 +84,11 @@ impl EmbedOptions {
                 )),
             },
         };
-        let knob = value("controls")?.as_deref() != Some("transport");
+        let shows_knob = value("controls")?.as_deref() != Some("transport");
         let mut embed = EmbedLayout {
             stage: false,
-            controls: !knob || flag("controls", true)?,
-            knob,
+            controls: !shows_knob || flag("controls", true)?,
+            knob: shows_knob,
             ..EmbedLayout::STAGE
         };
         for view in value("views")?

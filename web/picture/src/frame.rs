@@ -28,16 +28,16 @@ use switchyard::view::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageSide {
     /// The stage of the current branch of the run.
-    Shown,
+    /*>>Current*/ Shown,
     /// The stage of the branch that the current one is compared with.
     Compared,
     /// The stage of one protocol in a protocol comparison, by index.
-    Lane(u8),
+    /*>>Protocol*/ Lane(u8),
 }
 
 impl StageSide {
     /// Returns an HTML element ID, based on `name`, that is unique to this stage.
-    pub fn id(self, name: &str) -> String {
+    /*>>element_id*/ pub fn id(self, name: &str) -> String {
         match self {
             Self::Shown => name.to_owned(),
             Self::Compared => format!("{name}-there"),
@@ -55,7 +55,7 @@ pub struct FrameData {
     /// The kind of picture that suits the scenario's topic.
     pub picture_kind: PictureKind,
     /// The settings that have no effect under the current policies.
-    pub notes: Rc<[Note]>,
+    /*>>unused_setting_notes*/ pub notes: Rc<[Note]>,
     /// The state of the simulation at the frame's time.
     pub view: View,
     /// Whether playback is running.
@@ -66,14 +66,13 @@ pub struct FrameData {
     /// while little happens.
     pub chosen_speed: Speed,
     /// Whether the computer cannot keep up with `speed`.
-    pub is_behind: bool,
+    /*>>cannot_keep_up*/ pub is_behind: bool,
     /// The time up to which the current branch has been simulated.
-    pub known_until: Time,
+    /*>>simulated_until*/ pub known_until: Time,
     /// The time at the right end of the timeline.
     pub timeline_end: Time,
-    /// The version of the current branch's history. It changes whenever the history is altered
-    /// other than by appending.
-    pub edition: u64,
+    /// The revision of the current branch's history. It changes whenever the history is altered other than by appending.
+    /*>>revision*/ pub edition: u64,
     /// The user actions that undo and redo would apply to, in that order.
     pub undo_redo: [Option<Deed>; 2],
     /// The conditions that pause the run, as the user wrote them.
@@ -81,7 +80,7 @@ pub struct FrameData {
     /// The compared branch at the same time.
     pub compared: Option<ComparedBranch>,
     /// The differences between the two compared branches. Empty if there is no comparison.
-    pub contrast: Rc<Contrast>,
+    /*>>branch_differences*/ pub contrast: Rc<Contrast>,
     /// The branch that is shown.
     pub branch: BranchId,
     /// All branches, in the order in which they were opened.
@@ -135,7 +134,7 @@ pub struct ComparedBranch {
     pub frame: Frame,
     /// The first input in which the branches differ: that of the current branch, then that of the
     /// compared one.
-    pub inputs: [Option<Step>; 2],
+    /*>>differing_inputs*/ pub inputs: [Option<Step>; 2],
     /// The point at which the branches diverge, if known.
     pub branch_point: Option<BranchPoint>,
 }
@@ -219,7 +218,8 @@ impl Frame {
         });
         let mut matching =
             listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
-        matching.nth(earlier_count)?.1.name.clone()
+        let (_, task) = matching.nth(earlier_count)?;
+task.name.clone()
     }
 
     /// Returns the name of a container.

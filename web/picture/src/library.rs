@@ -20,9 +20,9 @@ pub struct OpenError {
     /// The path of the offending field, such as `policies.queue`. May be empty.
     pub path: String,
     /// The 1-based line and column, if known.
-    pub place: Option<(u32, u32)>,
+    /*>>position*/ pub place: Option<(u32, u32)>,
     /// Whether `path` is known to be a field of a scenario rather than of another format.
-    pub is_field: bool,
+    /*>>is_scenario_field*/ pub is_field: bool,
 }
 
 impl From<String> for OpenError {
@@ -49,7 +49,7 @@ pub fn builtin(index: usize) -> Option<Scenario> {
 }
 
 /// Returns the index of `scenario` among the built-in scenarios, if it is an unmodified one.
-pub fn index_of(scenario: &Scenario) -> Option<usize> {
+/*>>builtin_index_of*/ pub fn index_of(scenario: &Scenario) -> Option<usize> {
     let key = builtin::origin_of(scenario)?;
     TITLES.iter().position(|(candidate, _)| *candidate == key)
 }
@@ -67,7 +67,7 @@ pub fn next_builtin(index: usize) -> Option<usize> {
 }
 
 /// Returns the number of workers in `scenario`, or `None` if it does not fit in a `u16`.
-pub fn workers_of(scenario: &Scenario) -> Option<u16> {
+/*>>worker_count_of*/ pub fn workers_of(scenario: &Scenario) -> Option<u16> {
     u16::try_from(cost::worker_count(scenario)).ok()
 }
 
@@ -108,7 +108,7 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult
 }
 
 /// Reads a file like [`open`], but only in the formats whose parsers the page already contains: a scenario, or a short table such as a pasted one. Returns `None` for other files.
-pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<OpenResult> {
+/*>>open_without_worker*/ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<OpenResult> {
     /// The maximum size of a table in bytes, small enough to parse within a few animation frames.
     const TABLE_MAX: usize = 100_000;
     let text = import::text(bytes).ok()?;
@@ -127,7 +127,7 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
 }
 
 /// Returns the decoded text of a file if it contains a share link.
-pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
+/*>>share_link_in*/ pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
     import::text(bytes).ok().filter(|text| link::is_link(text.trim()))
 }
 

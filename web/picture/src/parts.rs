@@ -35,7 +35,7 @@ pub fn text_width(style: TextStyle, text: &str) -> f64 {
 
 /// Draws `text` within `max_width`. Text that is too wide is first made smaller, then loses its
 /// trailing parenthetical, and is truncated only as a last resort.
-pub fn label(
+/*>>draw_label*/ pub fn label(
     svg: &mut SvgBuilder,
     (x, y): (f64, f64),
     style: TextStyle,
@@ -75,7 +75,7 @@ pub fn strip_parenthetical(name: &str) -> &str {
 }
 
 /// Draws the first of `texts` that fits, if any, centred in `area`.
-pub fn centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: &[&str]) {
+/*>>draw_centred_label*/ pub fn centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: &[&str]) {
     let fits =
         |text: &&&str| text_width(style, text) + 4.0 <= area.width && style.size <= area.height;
     if let Some(text) = texts.iter().find(fits) {
@@ -85,19 +85,19 @@ pub fn centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: 
 }
 
 /// Draws a card and returns the area inside its padding.
-pub fn card(svg: &mut SvgBuilder, area: Area) -> Area {
+/*>>draw_card_background*/ pub fn card(svg: &mut SvgBuilder, area: Area) -> Area {
     svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     area.inset(GAP, GAP)
 }
 
 /// Draws a straight arrow.
-pub fn arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
+/*>>draw_straight_arrow*/ pub fn arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
     svg.line([from.0, from.1, to.0, to.1], Style::line(colour, 1.5));
     svg.arrowhead(from, to, colour);
 }
 
 /// Draws a short text on a rounded, coloured background centred on `middle`, and returns its area.
-pub fn pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
+/*>>draw_pill*/ pub fn pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
     let style = TextStyle::new(12.0, Colour::OnClass).bold();
     let area = Area::around(middle, text_width(style, text) + 16.0, 22.0);
     svg.rect(area, 11.0, Style::fill(colour));
@@ -107,7 +107,7 @@ pub fn pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str
 
 /// Draws a picture's main metric in large type, with its name above and a note below. The height is
 /// 76 pixels, or 54 without a note.
-pub fn headline_metric(
+/*>>draw_headline_metric*/ pub fn headline_metric(
     svg: &mut SvgBuilder,
     area: Area,
     colour: Colour,

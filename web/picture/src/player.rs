@@ -36,10 +36,10 @@ use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
-/// The number of events simulated between two checks of the time budget.
-const BATCH: u64 = 2_000;
+/// The number of simulation steps between two checks of the time budget.
+/*>>BATCH_STEPS*/ const BATCH: u64 = 2_000;
 /// The maximum number of stop conditions.
-pub const STOPS_MAX: usize = 12;
+/*>>STOP_CONDITIONS_MAX*/ pub const STOPS_MAX: usize = 12;
 /// The maximum real time that one frame accounts for, so that the run does not jump ahead after a
 /// stall.
 const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
@@ -55,12 +55,12 @@ pub struct Player {
     speed: Speed,
     /// Whether the user has chosen the speed of this run.
     is_speed_chosen: bool,
-    easing: Easing,
+    /*>>slow_motion*/ easing: Easing,
     /// Whether the timeline grows as the run is simulated, rather than showing its full length from
     /// the start.
     timeline_grows: bool,
     carry: TimeRemainder,
-    is_behind: bool,
+    /*>>cannot_keep_up*/ is_behind: bool,
     timeline: Timeline,
     /// Whether playback has already been paused for a safety violation.
     stopped_at_violation: bool,
@@ -68,7 +68,7 @@ pub struct Player {
     race_lanes: Option<Lanes>,
     protocols: Option<ProtocolLanes>,
     /// The conditions that pause the run.
-    watch: Watch,
+    /*>>stop_conditions*/ watch: Watch,
     /// The text of the stop condition that last paused the run, and the event that satisfied it.
     stop_hit: Option<(String, Seq)>,
     /// The event density and marks of the compared branch.
@@ -159,7 +159,7 @@ impl Player {
 
     /// Raises the speed so that an exercise can be played to its end. A protocol-only run would
     /// otherwise play one message per second.
-    pub(crate) fn pace_for_exercise(&mut self) {
+    /*>>speed_up_for_exercise*/ pub(crate) fn pace_for_exercise(&mut self) {
         const PLAYBACK_MAX_US: u64 = 80_000_000;
         let length = self.session.borrow().until().since(Time::ZERO);
         self.speed = self.speed.max(Speed::for_playback_time(length, PLAYBACK_MAX_US));
@@ -191,7 +191,7 @@ impl Player {
     }
 
     /// Returns whether a seek is still in progress or any lane has not reached the main run's time.
-    pub fn is_lagging(&self) -> bool {
+    /*>>is_catching_up*/ pub fn is_lagging(&self) -> bool {
         self.seek_target.is_some()
             || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
@@ -288,7 +288,7 @@ impl Player {
     }
 
     /// Returns whether playback is running.
-    pub fn playing(&self) -> bool {
+    /*>>is_playing*/ pub fn playing(&self) -> bool {
         self.playing
     }
 
@@ -306,10 +306,8 @@ impl Player {
         Some(self.speed).filter(|speed| *speed != speed_for(self.session.borrow().scenario()))
     }
 
-    /// Sets the playback options. `slow_motion` slows down automatically around elections,
-    /// `timeline_grows` extends the timeline as the run proceeds instead of showing its full
-    /// length, and `is_presenting` collects presentation cues.
-    pub fn set_easing(&mut self, slow_motion: bool, timeline_grows: bool, is_presenting: bool) {
+    /// Sets the playback options. `slow_motion` slows down automatically around elections and fast-forwards while little happens, `timeline_grows` extends the timeline as the run proceeds instead of showing its full length, and `is_presenting` collects presentation cues.
+    /*>>set_playback_options*/ pub fn set_easing(&mut self, slow_motion: bool, timeline_grows: bool, is_presenting: bool) {
         self.easing.enabled = slow_motion;
         self.timeline_grows = timeline_grows;
         if is_presenting != self.cues.is_some() {
@@ -336,7 +334,7 @@ impl Player {
     ///
     /// # Errors
     /// Returns an error if the run, or a compared protocol, rejects the input.
-    pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
+    /*>>apply_input*/ pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
         if self.protocols.is_some() {
             self.check_in_lanes(&input)?;
         }
@@ -359,7 +357,7 @@ impl Player {
     }
 
     /// Returns the frame after all lanes have caught up, however long that takes.
-    pub fn settled_frame(&mut self) -> Frame {
+    /*>>frame_after_catch_up*/ pub fn settled_frame(&mut self) -> Frame {
         self.sync_protocols();
         self.catch_up(|| false);
         self.frame()
@@ -381,9 +379,9 @@ impl Player {
             None => self.easing.observe(&view, &self.timeline),
         }
         let compared_state = session.compared_branch().and_then(|branch| {
-            let edition = session.revision_of(branch)?;
-            self.compared_timeline.catch_up(edition, session.trace_of(branch)?);
-            Some((branch, edition, session.compared_view()?))
+            let revision = session.revision_of(branch)?;
+            self.compared_timeline.catch_up(revision, session.trace_of(branch)?);
+            Some((branch, revision, session.compared_view()?))
         });
         let contrast = Rc::new(
             compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {
@@ -434,9 +432,9 @@ impl Player {
             baseline,
             session: Rc::clone(&self.session),
         };
-        let compared = compared_state.map(|(branch, edition, view)| ComparedBranch {
+        let compared = compared_state.map(|(branch, revision, view)| ComparedBranch {
             frame: Frame(Rc::new(FrameData {
-                edition,
+                edition: revision,
                 branch,
                 ..data.for_side(StageSide::Compared, view, self.compared_timeline.clone())
             })),
@@ -451,10 +449,11 @@ impl Player {
 
 /// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a
 /// protocol's messages start slowly.
-fn speed_for(scenario: &Scenario) -> Speed {
+/*>>initial_speed*/ fn speed_for(scenario: &Scenario) -> Speed {
     let is_protocol_demo = scenario.compare.is_some()
         || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
     if is_protocol_demo && scenario.workload.is_empty() {
+// One simulated second takes ten real seconds.
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {

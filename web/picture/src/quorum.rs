@@ -5,7 +5,7 @@ use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health, View};
 
 /// Returns whether `node` is participating, that is, neither down nor paused.
-pub fn is_awake(node: &ControlView) -> bool {
+/*>>is_participating*/ pub fn is_awake(node: &ControlView) -> bool {
     matches!(node.health, Health::Up | Health::Slow)
 }
 
@@ -29,7 +29,7 @@ pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
 }
 
 /// Returns whether the protocol chooses its leader by a lease, which does not need a majority.
-pub fn is_leased(view: &View) -> bool {
+/*>>uses_lease_election*/ pub fn is_leased(view: &View) -> bool {
     view.protocol
         .and_then(|protocol| profile(protocol.key))
         .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))

@@ -19,7 +19,7 @@ pub const LANES_MAX: usize = 6;
 /// The minimum number of lanes in a race.
 pub const LANES_MIN: usize = 2;
 /// The number of steps between two checks of the time budget.
-const BATCH: u64 = 2_000;
+/*>>BATCH_STEPS*/ const BATCH: u64 = 2_000;
 /// The number of events that a lane retains. It exceeds what one batch produces, so the comparison
 /// misses none.
 const EVENTS_MAX: usize = 60_000;
@@ -79,15 +79,15 @@ pub fn lane_letter(index: usize) -> char {
 }
 
 /// Returns the scenario changes for each of `choices`.
-pub fn settings(choices: &[LaneChoice]) -> Vec<Setting> {
+/*>>lane_settings*/ pub fn settings(choices: &[LaneChoice]) -> Vec<Setting> {
     choices.iter().enumerate().map(|(index, choice)| choice.setting(index)).collect()
 }
 
 /// The sessions of all lanes, which follow the player's time.
-pub struct Lanes {
+/*>>LaneSessions*/ pub struct Lanes {
     lanes: Vec<Lane>,
     /// The states of the lanes at the last time that all of them reached.
-    shown: Rc<[LaneState]>,
+    /*>>snapshots*/ shown: Rc<[LaneState]>,
 }
 
 struct Lane {
@@ -101,7 +101,7 @@ struct Lane {
 
 /// A snapshot of one lane.
 #[derive(Clone)]
-pub struct LaneState {
+/*>>LaneSnapshot*/ pub struct LaneState {
     /// The state of the lane's simulation.
     pub view: View,
     /// The first difference from the first lane, if one has been found.
@@ -175,7 +175,7 @@ impl Lanes {
     /// Makes these lanes show the last states of `previous` until they have caught up, if the
     /// number of lanes is the same.
     #[must_use]
-    pub fn inherit_shown(self, previous: &Self) -> Self {
+    /*>>inherit_snapshots*/ pub fn inherit_shown(self, previous: &Self) -> Self {
         if previous.lanes.len() == self.lanes.len() {
             Self { shown: previous.shown(), ..self }
         } else {
@@ -197,7 +197,7 @@ impl Lanes {
     }
 
     /// Returns the states of the lanes at the last time that all of them reached.
-    pub fn shown(&self) -> Rc<[LaneState]> {
+    /*>>snapshots*/ pub fn shown(&self) -> Rc<[LaneState]> {
         Rc::clone(&self.shown)
     }
 
@@ -216,7 +216,7 @@ impl Lanes {
         }
     }
 
-    fn update_shown(&mut self) {
+    /*>>update_snapshots*/ fn update_shown(&mut self) {
         let snapshot = |lane: &Lane| LaneState {
             view: lane.session.borrow().view(),
             first_difference: lane.divergence.found(),
@@ -235,7 +235,7 @@ mod tests {
     use switchyard::queue::QueuePolicy;
     use switchyard::scenario::Step;
 
-    fn convoy(queues: &[&str]) -> Lanes {
+    /*>>convoy_lanes*/ fn convoy(queues: &[&str]) -> Lanes {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let base_choice = LaneChoice::from_scenario(&scenario);
         let choice = |key: &&str| {

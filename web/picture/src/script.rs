@@ -23,7 +23,7 @@ const TRIAL_STEPS: u64 = 40_000;
 const EVENTS_MAX: usize = 4_000;
 
 /// Tasks on which first come, first served, shortest job first and the optimum all differ.
-const TASKS: &str = "version: 1
+/*>>QUEUE_SAMPLE_YAML*/ const TASKS: &str = "version: 1
 nodes: [{name: cpu}]
 workload:
   - class: tasks
@@ -46,7 +46,7 @@ pub fn sample_scenario(role: Role) -> (Scenario, Time) {
 }
 
 /// Returns the role of the policy whose decisions this kind of picture shows.
-pub fn role_of(subject: PictureKind) -> Option<Role> {
+/*>>role_for_picture*/ pub fn role_of(subject: PictureKind) -> Option<Role> {
     Some(match subject {
         PictureKind::Queue => Role::Queue,
         PictureKind::Balance => Role::Balance,
@@ -63,7 +63,7 @@ pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
 }
 
 /// Infers the role of a script from the function that its `source` defines.
-pub fn role_in(source: &str) -> Option<Role> {
+/*>>infer_role*/ pub fn role_in(source: &str) -> Option<Role> {
     let nonblank_tokens: Vec<_> = tokens::lines(source)
         .into_iter()
         .flatten()
@@ -72,7 +72,10 @@ pub fn role_in(source: &str) -> Option<Role> {
     let defines = |name: &str| {
         nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name)
     };
-    Role::ALL.into_iter().find(|role| defines(role.functions()[0].0))
+    Role::ALL.into_iter().find(|role| {
+let (main_function, ..) = role.functions()[0];
+defines(main_function)
+})
 }
 
 /// Returns the name of `role` and a one-sentence description of its task.
@@ -111,14 +114,14 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
 
 /// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if
 /// any.
-pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
+/*>>trial_run_error*/ pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
     let mut session = Session::from_config_with_event_limit(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
 
 /// Formats a script error as a sentence with its line number.
-pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
+/*>>describe_script_error*/ pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
     let message = lang.translate_error(&fault.sentence());
     if fault.line == 0 {
         message
@@ -128,7 +131,7 @@ pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
 }
 
 /// Returns an explanation if a script error has permanently stopped the run.
-pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
+/*>>describe_script_halt*/ pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
     let halt = session.world().script_fault()?;
     Some(
         lang.fill(Text::ScriptHalted, &[&format_time(halt.at), &fault_sentence(lang, &halt.fault)]),

@@ -11,16 +11,16 @@ use switchyard::session::Departure;
 
 /// The maximum length of a URL fragment put in the address bar. Longer links are impractical to
 /// share.
-pub const FRAGMENT_MAX: usize = 32_000;
+/*>>FRAGMENT_LENGTH_MAX*/ pub const FRAGMENT_MAX: usize = 32_000;
 
 /// The name of the link parameter for the playback speed.
-const SPEED: &str = "speed";
+/*>>SPEED_PARAM*/ const SPEED: &str = "speed";
 /// The prefix of the link parameters for stop conditions.
 const STOP: &str = "stop";
 /// The maximum number of view parameters in a link.
 const PARAMS_MAX: usize = 16;
 /// The maximum length of a stop condition in a link parameter, in bytes.
-pub const STOP_MAX: usize = 64;
+/*>>STOP_CONDITION_BYTES_MAX*/ pub const STOP_MAX: usize = 64;
 
 /// Returns the parameters of a link that plays at `speed` until `condition` is true.
 pub fn run_until_params(condition: &str, speed: Speed) -> BTreeMap<String, String> {
@@ -65,7 +65,7 @@ pub struct ViewRequest {
 ///
 /// # Errors
 /// Returns an error message if the link, its scenario or its race is invalid.
-pub fn read(fragment: &str) -> Result<OpenedLink, String> {
+/*>>open_link*/ pub fn read(fragment: &str) -> Result<OpenedLink, String> {
     let mut run_link = RunLink::decode(fragment).map_err(|error| error.to_string())?;
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);

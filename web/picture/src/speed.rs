@@ -50,10 +50,10 @@ impl Default for Speed {
 
 impl Speed {
     /// The index of the fastest speed.
-    pub const FASTEST: usize = SPEEDS.len() - 1;
+    /*>>FASTEST_INDEX*/ pub const FASTEST: usize = SPEEDS.len() - 1;
 
     /// Returns the speed at `index`, or the fastest if `index` is too large.
-    pub fn at(index: usize) -> Self {
+    /*>>from_index*/ pub fn at(index: usize) -> Self {
         Self(index.min(Self::FASTEST))
     }
 
@@ -75,7 +75,7 @@ impl Speed {
     /// Returns the slowest speed, 1× or above, at which a run of `length` finishes within a few
     /// minutes.
     pub fn for_run_length(length: Duration) -> Self {
-        const PLAYBACK_MAX: u64 = 240_000_000;
+        /*>>PLAYBACK_MAX_US*/ const PLAYBACK_MAX: u64 = 240_000_000;
         let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX;
         Self((Self::default().0..=Self::FASTEST).find(fits).unwrap_or(Self::FASTEST))
     }
@@ -84,7 +84,10 @@ impl Speed {
     /// else the slowest speed.
     pub fn for_playback_time(length: Duration, micros: u64) -> Self {
         let is_slow_enough =
-            |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
+            |&index: &usize| {
+let (num, den) = SPEEDS[index];
+length.0 * den / num >= micros
+};
         Self((0..SPEEDS.len()).rev().find(is_slow_enough).unwrap_or(0))
     }
 
@@ -109,7 +112,7 @@ impl Speed {
 
     /// Converts `elapsed` real time to simulated time. The fraction of a microsecond that remains
     /// is kept in `carry`.
-    pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
+    /*>>to_simulated*/ pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
         let (num, den) = SPEEDS[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;
         carry.0 = total % 1_000;

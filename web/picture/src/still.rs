@@ -38,7 +38,7 @@ use text_fit::{truncate, wrap};
 
 /// The kind of figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Kind {
+/*>>FigureKind*/ pub enum Kind {
     /// The stage, which is the diagram of the whole cluster at one time.
     #[default]
     Stage,
@@ -97,18 +97,18 @@ impl Kind {
 }
 
 /// The widths that a figure can have, in CSS pixels.
-pub const WIDTHS: std::ops::RangeInclusive<u32> = 480..=3_000;
+/*>>WIDTH_RANGE*/ pub const WIDTHS: std::ops::RangeInclusive<u32> = 480..=3_000;
 /// The minimum width of a topic picture, which adapts to phones and can be narrower than other
 /// figures.
 const PICTURE_WIDTH_MIN: u32 = 360;
 /// The height of a picture's main part: the smallest at which it gets the desktop layout.
 const MAIN_HEIGHT: f64 = 340.0;
 /// The maximum number of frames in a storyboard.
-pub const FRAMES_MAX: usize = 24;
+/*>>STORYBOARD_FRAMES_MAX*/ pub const FRAMES_MAX: usize = 24;
 
 /// The options for rendering a figure.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Request {
+/*>>FigureOptions*/ pub struct Request {
     /// The kind of figure.
     pub kind: Kind,
     /// Whether a [`Kind::Subject`] figure is limited to its main part.
@@ -270,7 +270,7 @@ fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Returns a sentence about the latest notable event, or else about the current state.
-fn sentence(frame: &Frame, lang: Lang) -> String {
+/*>>summary_sentence*/ fn sentence(frame: &Frame, lang: Lang) -> String {
     if !frame.protocol_frames.is_empty() {
         let names = || lang.list(&lane_names(&frame.protocol_frames, lang));
         return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
@@ -286,7 +286,7 @@ fn sentence(frame: &Frame, lang: Lang) -> String {
 }
 
 /// Draws the title, summary sentence and link below a figure. Returns the y of the last line.
-fn caption(
+/*>>draw_caption*/ fn caption(
     svg: &mut SvgBuilder,
     lang: Lang,
     title: &str,

@@ -40,9 +40,9 @@ use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
 
 /// The default [`Picture::main_height`].
-pub(crate) const MAIN_TALL: u32 = 420;
+/*>>DEFAULT_MAIN_HEIGHT*/ pub(crate) const MAIN_TALL: u32 = 420;
 /// The [`Picture::main_height`] of a main part that is a single row.
-const MAIN_ROW: u32 = 300;
+/*>>SINGLE_ROW_MAIN_HEIGHT*/ const MAIN_ROW: u32 = 300;
 
 /// The functions that draw and describe the picture for one scenario topic.
 #[derive(Clone, Copy)]

@@ -9,9 +9,9 @@ use switchyard::expect;
 use switchyard::view::{View, WorkerView};
 
 /// The utilisation at or above which a tier is saturated.
-const SATURATED: f64 = 0.95;
+/*>>SATURATED_UTILISATION*/ const SATURATED: f64 = 0.95;
 /// The minimum utilisation at which a tier is reported as a bottleneck.
-const BUSY: f64 = 0.6;
+/*>>BOTTLENECK_UTILISATION*/ const BUSY: f64 = 0.6;
 /// The ratio of a worker's utilisation to its tier's at which the load is reported as uneven.
 const UNEVEN_RATIO: f64 = 1.3;
 
@@ -22,20 +22,19 @@ pub struct TierLoad {
     pub utilisations: Vec<f64>,
     /// The utilisation of each worker, or `None` if its tier is served by containers.
     pub workers: Vec<Option<f64>>,
-    /// The index of the busiest tier. Among saturated tiers the deepest is chosen, because the
-    /// others hold their workers while waiting for it.
+    /// The index of the busiest tier, or `None` if all are idle. Among saturated tiers the deepest is chosen, because the others hold their workers while waiting for it.
     pub busiest: Option<usize>,
 }
 
 /// The result of the whole run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Outcome {
+/*>>RunOutcome*/ pub struct Outcome {
     pub load: TierLoad,
     /// The value of the statistic that the goal bounds, or the p99 latency if there is no goal.
     pub latency: Option<f64>,
     pub median: Option<f64>,
     /// The fraction of requests that failed, if the scenario has clients.
-    pub failed: Option<f64>,
+    /*>>failed_fraction*/ pub failed: Option<f64>,
 }
 
 impl Tier {
@@ -49,7 +48,7 @@ impl Tier {
 
 impl System {
     /// Returns the first workload source of `tier` if its tasks run in containers.
-    fn served_source(&self, tier: &Tier) -> Option<usize> {
+    /*>>containerised_source*/ fn served_source(&self, tier: &Tier) -> Option<usize> {
         let has_service = |source: usize| {
             self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some())
         };
@@ -76,6 +75,7 @@ impl TierLoad {
     pub fn measure(system: &System, view: &View) -> Self {
         let utilisation = |tier: &Tier| {
             let sum = |weight: fn(&WorkerView) -> f64| {
+                // Resource 0 is the CPU.
                 tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>()
             };
             let used = sum(|worker| worker.utilisation);
@@ -143,8 +143,8 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
     let worker_loads =
         tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
     if let Some((worker, worker_load)) = worker_loads
-        .max_by(|a, b| a.1.total_cmp(&b.1))
-        .filter(|it| it.1 >= BUSY.max(UNEVEN_RATIO * utilisation))
+        .max_by(|(_, a), (_, b)| a.total_cmp(b))
+        .filter(|&(_, worker_load)| worker_load >= BUSY.max(UNEVEN_RATIO * utilisation))
     {
         let [worker_percent, tier_percent] = [worker_load, utilisation].map(format_percent);
         return lang.fill(
@@ -188,7 +188,8 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     // least as long as the longest one.
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
-        stage.iter().copied().max_by(|a, b| (a.1 * times[a.0]).total_cmp(&(b.1 * times[b.0])))
+        let expected_time = |&(callee, probability): &(usize, f64)| probability * times[callee];
+stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)))
     };
     for &caller in system.graph.order.iter().rev() {
         let calls = system.graph.stages[caller].iter().filter_map(|stage| longest(stage, &times));

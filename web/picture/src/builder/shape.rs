@@ -11,7 +11,7 @@ use switchyard::clock::Duration;
 /// mean time, and `[k]` means k times the rate.
 type Choice = (&'static str, Text, &'static str);
 
-const SERVICE: &[Choice] = &[
+/*>>SERVICE_CHOICES*/ const SERVICE: &[Choice] = &[
     ("exponential", Text::BuildExponential, "mean: {1}"),
     ("fixed", Text::BuildFixed, "{1}"),
     ("uniform", Text::BuildUniform, "low: {0.5}, high: {1.5}"),
@@ -20,13 +20,13 @@ const SERVICE: &[Choice] = &[
     ("pareto", Text::BuildPareto, "scale: {0.6}, shape: 2.5"),
     ("percentiles", Text::BuildPercentiles, "p50: {0.8}, p99: {3.8}"),
 ];
-const ARRIVALS: &[Choice] = &[
+/*>>ARRIVAL_CHOICES*/ const ARRIVALS: &[Choice] = &[
     ("poisson", Text::BuildPoisson, "rate: [1]"),
     ("deterministic", Text::BuildRegular, "every: {1}"),
     ("bursty", Text::BuildBursty, "rate: [4], on: 2s, off: 6s"),
     ("diurnal", Text::BuildDiurnal, "rate: [1], swing: 0.5, period: 30s"),
 ];
-const PARAMS: &[(&str, Text)] = &[
+/*>>PARAM_LABELS*/ const PARAMS: &[(&str, Text)] = &[
     ("mean", Text::BuildMeanTime),
     ("fixed", Text::BuildMeanTime),
     ("low", Text::BuildLow),
@@ -41,7 +41,7 @@ const PARAMS: &[(&str, Text)] = &[
 ];
 
 /// The distribution of a workload source's service times or arrivals.
-pub struct Shape<'a> {
+/*>>DistributionForm*/ pub struct Shape<'a> {
     system: &'a System,
     path: String,
     choices: &'static [Choice],
@@ -115,7 +115,7 @@ impl<'a> Shape<'a> {
     /// Returns the label, path and text of each scalar parameter.
     pub fn params(&self, lang: Lang) -> Vec<(&'a str, String, String)> {
         let label = |key: &'a str| {
-            PARAMS.iter().find(|it| it.0 == key).map_or(key, |it| lang.translate(it.1))
+            PARAMS.iter().find(|(name, _)| *name == key).map_or(key, |(_, text)| lang.translate(*text))
         };
         match self.variant() {
             Some((kind, Value::Object(params))) => (params.iter())

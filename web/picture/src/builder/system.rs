@@ -13,7 +13,7 @@ pub(super) const TIER_LABEL: &str = "tier/";
 
 /// The maximum number of node groups, and of workload sources, that get UI controls in one tier. An
 /// imported cluster has a group for each node.
-pub const CONTROLS_MAX: usize = 12;
+/*>>UI_CONTROLS_MAX*/ pub const CONTROLS_MAX: usize = 12;
 
 /// The top-level scenario keys that have UI controls or do not affect the run.
 const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
@@ -50,7 +50,7 @@ pub struct Tier {
 
 /// An integer setting that a capacity search may vary.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Variable {
+/*>>CapacityVariable*/ pub struct Variable {
     pub path: String,
     pub value: u32,
     pub tier: usize,
@@ -61,7 +61,7 @@ pub struct Variable {
 }
 
 #[derive(Debug)]
-pub struct System {
+/*>>TieredSystem*/ pub struct System {
     /// The configuration without its explicitly listed tasks, of which there may be a million.
     pub config: RunConfig,
     pub graph: CallGraph,
@@ -89,7 +89,7 @@ impl PartialEq for System {
 impl System {
     /// Builds the system from a validated configuration.
     pub fn from_config(mut config: RunConfig) -> Self {
-        let listed = config
+        let listed_task_counts = config
             .scenario
             .workload
             .iter_mut()
@@ -116,7 +116,7 @@ impl System {
             uneditable_paths: Vec::new(),
             document: document(&config),
             rates,
-            listed_task_counts: listed,
+            listed_task_counts,
             graph,
             config,
         };
@@ -129,13 +129,13 @@ impl System {
         &self.config.scenario
     }
 
-    pub(super) fn value(&self, path: &str) -> Option<&Value> {
+    /*>>value_at*/ pub(super) fn value(&self, path: &str) -> Option<&Value> {
         self.document.pointer(&format!("/{}", path.replace('.', "/")))
     }
 
     /// Returns the value at `path` formatted for an input field, or an empty string if there is
     /// none.
-    pub fn text(&self, path: &str) -> String {
+    /*>>text_at*/ pub fn text(&self, path: &str) -> String {
         self.value(path).map(format_value).unwrap_or_default()
     }
 
@@ -144,7 +144,7 @@ impl System {
     }
 
     /// Returns the indexes of the sources at which requests enter the system.
-    pub fn entries(&self) -> impl Iterator<Item = usize> {
+    /*>>entry_sources*/ pub fn entries(&self) -> impl Iterator<Item = usize> {
         let is_entry = |(index, source): (usize, &Source)| {
             (source.arrivals.is_some()
                 || self.listed_task_counts[index] > 0
@@ -271,7 +271,7 @@ impl Variable {
     }
 
     /// Formats `value` with its unit, such as "4 replicas".
-    pub fn amount(&self, lang: Lang, value: u32) -> String {
+    /*>>format_amount*/ pub fn amount(&self, lang: Lang, value: u32) -> String {
         let text = match (self.is_replicas, value) {
             (true, 1) => Text::BuildOneReplica,
             (true, _) => Text::BuildManyReplicas,
@@ -295,7 +295,7 @@ pub(super) fn format_value(value: &Value) -> String {
     }
 }
 
-fn document(config: &RunConfig) -> Value {
+/*>>to_json_value*/ fn document(config: &RunConfig) -> Value {
     serde_json::to_string(config).and_then(|text| serde_json::from_str(&text)).unwrap_or_default()
 }
 

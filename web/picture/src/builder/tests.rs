@@ -7,7 +7,7 @@ use switchyard::scenario::Call;
 use switchyard::session::Session;
 use switchyard::world::World;
 
-fn edited(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
+/*>>apply_edit*/ fn edited(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
     edit.apply(config.clone(), &System::from_config(config.clone()))
 }
 

@@ -9,9 +9,9 @@ use switchyard::scenario::{
 };
 
 /// The value of every node label that the builder creates.
-const MEMBER: &str = "member";
-const NEW_SERVICE_TIME: Duration = Duration::from_millis(5);
-const NEW_WORKERS: f64 = 4.0;
+/*>>TIER_LABEL_VALUE*/ const MEMBER: &str = "member";
+/*>>NEW_TIER_SERVICE_TIME*/ const NEW_SERVICE_TIME: Duration = Duration::from_millis(5);
+/*>>NEW_TIER_WORKERS*/ const NEW_WORKERS: f64 = 4.0;
 
 /// Sets the calls of `source`, using the oldest scenario syntax that can express them.
 pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
@@ -74,8 +74,7 @@ pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_
             .iter()
             .for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
-    // Use letters, because a name that ends with a digit could clash with a replica of another
-    // tier.
+    // Use the 25 letters from `b` to `z`, because a name that ends with a digit could clash with a replica of another tier.
     let mut names = (0..).map(|n| {
         format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
     });
@@ -115,8 +114,7 @@ fn swap_clients(a: &mut Source, b: &mut Source) {
     swap(&mut a.think, &mut b.think);
 }
 
-/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its
-/// calls, and its first callee inherits its clients.
+/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its calls. If it has no callers, its first callee inherits its clients, unless that callee has arrivals of its own.
 pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];

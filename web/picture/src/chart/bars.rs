@@ -15,7 +15,7 @@ pub fn bar_area(scale: Scale, lane: Area, (from, to): (Time, Time)) -> Area {
 /// A renderer for bars. Bars too thin for a label are merged into one path per style, so that
 /// thousands of them need few SVG elements.
 #[derive(Default)]
-pub struct Bars(Vec<(Style, String)>);
+/*>>BarRenderer*/ pub struct Bars(Vec<(Style, String)>);
 
 impl Bars {
     pub fn add(&mut self, svg: &mut SvgBuilder, area: Area, style: Style) {
@@ -29,7 +29,8 @@ impl Bars {
             });
         let width = if area.width > 3.0 { area.width - 0.8 } else { area.width };
         let [x, y, width, height] = [area.x, area.y, width, area.height].map(number);
-        let _ = write!(self.0[index].1, "M{x} {y}h{width}v{height}H{x}z");
+        let (_, path_data) = &mut self.0[index];
+let _ = write!(path_data, "M{x} {y}h{width}v{height}H{x}z");
     }
 
     pub fn finish(self, svg: &mut SvgBuilder) {

@@ -40,13 +40,14 @@ impl Window {
             return Self { from: Time::ZERO, to: timeline_end };
         }
         let target_length = timeline_end.0 as f64 * BARS_MAX as f64 / bars as f64;
+        // The window is five steps long, and `now` lies in the last step.
         let step = ticks::time_step(switchyard::clock::Duration(target_length as u64), 5).0;
         let last = (now.0 / step + 1) * step;
         Self { from: Time(last.saturating_sub(5 * step)), to: Time(last.max(5 * step)) }
     }
 
     /// Returns whether any part of `span` lies in the window.
-    pub fn shows(&self, span: &Span) -> bool {
+    /*>>overlaps*/ pub fn shows(&self, span: &Span) -> bool {
         span.start < self.to && span.end.is_none_or(|end| end > self.from)
     }
 
@@ -70,7 +71,7 @@ pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a S
 pub struct Row {
     pub node: NodeId,
     pub name: String,
-    pub top: u32,
+    /*>>first_lane*/ pub top: u32,
     pub lanes: u32,
     run_lanes: u32,
 }
@@ -87,7 +88,7 @@ impl Row {
 }
 
 /// Returns the number of lanes that each node needs, as `[running, I/O]`.
-fn lanes(spans: &[&Span]) -> Vec<[u32; 2]> {
+/*>>lanes_per_node*/ fn lanes(spans: &[&Span]) -> Vec<[u32; 2]> {
     let mut lanes = Vec::new();
     for span in spans {
         if lanes.len() <= span.node.index() {
@@ -137,7 +138,7 @@ pub struct Gantt<'a> {
     /// The caption of a bar.
     pub caption: &'a dyn Fn(&Span) -> String,
     /// An element to put around each bar. Without one, thin bars share a path.
-    pub group: Option<fn(&Span) -> Element>,
+    /*>>wrap_bar*/ pub group: Option<fn(&Span) -> Element>,
 }
 
 impl Gantt<'_> {
@@ -147,9 +148,8 @@ impl Gantt<'_> {
         Area { y: area.y + f64::from(row.top) * lane, height: f64::from(row.lanes) * lane, ..area }
     }
 
-    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is
-    /// empty.
-    pub fn area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
+    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is empty or the span's node has no row.
+    /*>>span_area*/ pub fn area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
         let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
         let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
         let end = span.end.unwrap_or(self.known_until.max(self.now));
@@ -222,7 +222,8 @@ impl Gantt<'_> {
             }
         }
         bars.finish(svg);
-        let colour = if part.1 == Time::NEVER { Colour::Text } else { Colour::OnClass };
+        let (_, part_end) = part;
+let colour = if part_end == Time::NEVER { Colour::Text } else { Colour::OnClass };
         svg.within(Element::new("g").with("class", "span-names"), |svg| {
             captions.iter().for_each(|(area, text)| caption_bar(svg, *area, colour, &[text]));
         });
@@ -230,7 +231,7 @@ impl Gantt<'_> {
 }
 
 /// Returns the SVG group for content after the playhead, which the page's style sheet dims.
-fn future() -> Element {
+/*>>future_group*/ fn future() -> Element {
     Element::new("g").with("class", "future")
 }
 

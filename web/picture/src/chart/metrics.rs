@@ -9,20 +9,20 @@ use switchyard::clock::{Duration, Time};
 use switchyard::view::{self, Metrics, Trend};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
-/// The maximum number of buckets drawn for a level, such as a queue length.
-const LEVEL_BUCKETS_MAX: f64 = 96.0;
-/// The maximum number of buckets drawn for a rate, which is noisy in short buckets.
-const RATE_BUCKETS_MAX: f64 = 32.0;
+/// The target number of buckets for a level, such as a queue length.
+/*>>LEVEL_BUCKETS_TARGET*/ const LEVEL_BUCKETS_MAX: f64 = 96.0;
+/// The target number of buckets for a rate, which is noisy in short buckets.
+/*>>RATE_BUCKETS_TARGET*/ const RATE_BUCKETS_MAX: f64 = 32.0;
 
 /// A metric with one value per bucket. Missing values are NaN.
-pub struct Line {
+/*>>MetricLine*/ pub struct Line {
     /// The index of the line style; 0 is solid.
     pub style: usize,
     pub name: Option<Text>,
     pub values: Vec<f64>,
 }
 
-pub struct Chart {
+/*>>MetricChart*/ pub struct Chart {
     pub title: Text,
     pub lines: Vec<Line>,
     /// The length of a bucket.
@@ -32,8 +32,8 @@ pub struct Chart {
     /// The top of the value axis, if it is fixed.
     pub y_max: Option<f64>,
     pub format: fn(f64) -> String,
-    /// The maximum number of buckets to draw. Beyond it, adjacent buckets are averaged.
-    pub buckets_max: f64,
+    /// The target number of buckets. Adjacent buckets are averaged once the axis spans at least twice as many.
+    /*>>target_buckets*/ pub buckets_max: f64,
 }
 
 impl Line {
@@ -120,7 +120,7 @@ pub fn bucket_points(values: impl IntoIterator<Item = f64>, length: Duration) ->
     (0..).map(|index| Time(index * length.0)).zip(values.into_iter().chain([f64::NAN])).collect()
 }
 
-fn max(series: &[Series]) -> f64 {
+/*>>max_value*/ fn max(series: &[Series]) -> f64 {
     series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(0.0, f64::max)
 }
 
@@ -202,6 +202,7 @@ pub fn requests_chart(trend: &Trend, axis_end: Time) -> Chart {
     let line = |style, name, index: usize| {
         Line::new(style, Some(name), &trend.lines[index]).per_second(trend.width)
     };
+    // The trend's lines count requests (0), attempts (1), served attempts (2) and timely answers (3).
     let lines =
         vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
     Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, axis_end) }

@@ -86,12 +86,12 @@ impl<X: Coordinate> Scale<X> {
     }
 
     /// Draws [`Self::ticks`].
-    pub fn draw_round_axis(self, svg: &mut SvgBuilder) {
+    /*>>draw_default_axis*/ pub fn draw_round_axis(self, svg: &mut SvgBuilder) {
         self.draw_axis(svg, &self.ticks());
     }
 
     /// Draws a vertical line through the area.
-    pub fn draw_rule(self, svg: &mut SvgBuilder, at: X, style: Style) {
+    /*>>draw_vertical_line*/ pub fn draw_rule(self, svg: &mut SvgBuilder, at: X, style: Style) {
         let x = self.x(at);
         svg.line([x, self.area.y, x, self.area.bottom()], style);
     }

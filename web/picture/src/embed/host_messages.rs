@@ -39,7 +39,7 @@ pub enum HostCommand {
     /// Replaces the current run with the one in this share link.
     LoadVariant(String),
     /// Applies an input, such as a crash, to the run.
-    Act(Box<Input>),
+    /*>>ApplyInput*/ Act(Box<Input>),
 }
 
 /// Parses a command from a message's `do` field (`verb`) and `with` field (`argument`).

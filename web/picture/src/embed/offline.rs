@@ -11,11 +11,11 @@ use super::snippet::{attribute_value, data_url};
 use crate::text::Lang;
 
 /// The path of the template, relative to the site's root.
-pub const TEMPLATE: &str = "embed/offline.tpl";
+/*>>TEMPLATE_PATH*/ pub const TEMPLATE: &str = "embed/offline.tpl";
 
 /// The start of the template line that holds the script interpreter. The line is omitted if the
 /// figure has no script.
-const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
+/*>>INTERPRETER_LINE_PREFIX*/ const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
 
 /// The values for the template's placeholders.
 pub struct OfflinePage<'a> {

@@ -23,7 +23,7 @@ use base64::engine::general_purpose::STANDARD;
 use std::fmt::Write as _;
 
 /// The maximum length, in characters, of a picture that is inlined in the snippet by default.
-pub const PICTURE_LIMIT: usize = 32_000;
+/*>>INLINE_PICTURE_CHARS_MAX*/ pub const PICTURE_LIMIT: usize = 32_000;
 
 /// The kind of markup that embeds a figure in a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub enum SnippetForm {
     /// A `<div>` with a script, which falls back to the other forms.
     Element,
     /// An iframe, for sites that do not allow scripts.
-    Frame,
+    /*>>Iframe*/ Frame,
     /// The picture alone.
     Picture,
 }
@@ -64,7 +64,7 @@ pub struct Snippet<'a> {
     /// The figure's accessible name.
     pub title: &'a str,
     /// The URL of the static picture.
-    pub picture: &'a str,
+    /*>>picture_url*/ pub picture: &'a str,
     /// The URL of the run in the playground. Empty if the link would be too long.
     pub playground_url: &'a str,
     /// The label of the `<details>` element that starts the figure when the script does not run.
@@ -83,7 +83,7 @@ impl Snippet<'_> {
 
     /// Returns the iframe's URL. The options are in the fragment, so no server sees or truncates
     /// them.
-    pub fn address(&self) -> String {
+    /*>>iframe_url*/ pub fn address(&self) -> String {
         format!("{}embed/#{}", self.site, self.options.query())
     }
 
@@ -114,7 +114,8 @@ impl Snippet<'_> {
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())
     }
 
-    fn frame(&self) -> String {
+    /*>>iframe*/ fn frame(&self) -> String {
+        // The host page's width is unknown, so assume a text column of 720 pixels.
         let height =
             self.height.unwrap_or_else(|| self.options.height(720.0, None, None)).to_string();
         let address = self.address();
@@ -158,7 +159,7 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
 
 /// Escapes `text` for use in a quoted attribute. Line breaks become character references, because
 /// the editors of other sites reflow pasted text.
-pub fn attribute_value(text: &str) -> String {
+/*>>escape_attribute*/ pub fn attribute_value(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for ch in text.chars() {
         match ch {

@@ -8,7 +8,7 @@ use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, 
 
 /// The maximum number of items of each kind that fit on a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CardSpace {
+/*>>CardLimits*/ pub struct CardSpace {
     /// Bars for running tasks.
     pub bars: usize,
     /// Slots for waiting tasks.
@@ -28,7 +28,7 @@ impl CardSpace {
 
 /// The visible state of a task in a queue slot or a progress bar.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chip {
+/*>>TaskChip*/ pub struct Chip {
     /// The task's ID.
     pub id: TaskId,
     /// The task's name.
@@ -37,14 +37,14 @@ pub struct Chip {
     pub class: u16,
     /// The level of the task's waiting time relative to its work: 0, 1 (at least twice) or 2 (at
     /// least six times); or [`Self::ABANDONED`].
-    pub age: u8,
+    /*>>wait_level*/ pub age: u8,
 }
 
 impl Chip {
-    /// The value of `age` for a task whose client has given up.
+    /// The value of `wait_level` for a task whose client has given up.
     pub const ABANDONED: u8 = 3;
 
-    /// Returns the chip with its age set to [`Self::ABANDONED`] if the task's client has given up.
+    /// Returns the chip with its wait level set to [`Self::ABANDONED`] if the task's client has given up.
     #[must_use]
     pub fn mark_abandoned(self, view: &View) -> Self {
         let is_abandoned = view
@@ -58,7 +58,8 @@ impl Chip {
     pub fn new(task: &TaskView, now: Time) -> Self {
         let wait_ratio = now.since(task.since).0 / task.work.0.max(1);
         let age = if wait_ratio >= 6 { 2 } else { u8::from(wait_ratio >= 2) };
-        Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, age }
+        // Classes cycle through eight colours and shapes.
+Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, age }
     }
 }
 
@@ -73,7 +74,7 @@ pub struct ContainerModel {
 }
 
 /// Returns the CSS class for a container with this `status`.
-pub fn container_class(status: ContainerStatus) -> &'static str {
+/*>>container_css_class*/ pub fn container_class(status: ContainerStatus) -> &'static str {
     match status {
         ContainerStatus::Pending | ContainerStatus::Placed | ContainerStatus::Pulling => "coming",
         ContainerStatus::Started => "started",
@@ -96,7 +97,7 @@ pub struct WorkerModel {
     pub suspected: bool,
     pub cordoned: bool,
     /// The label for the worker's role: ejected, spare or serving.
-    duty: Option<Text>,
+    /*>>role_label*/ duty: Option<Text>,
     pub running: Vec<Chip>,
     pub running_count: usize,
     pub waiting: Vec<Chip>,
@@ -105,7 +106,7 @@ pub struct WorkerModel {
     pub blocked: Vec<Chip>,
     pub slots: usize,
     pub containers: Vec<ContainerModel>,
-    /// `None` when the run has no containers at all.
+    /// The number of containers on the worker, or `None` if the run has no services.
     pub container_count: Option<usize>,
     /// Whether there is space for the containers' names.
     pub shows_names: bool,
@@ -118,7 +119,7 @@ pub struct WorkerModel {
     pub unreachable_label: Option<String>,
 }
 
-fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
+/*>>resilience_role*/ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
     if view.ejected.contains(&node) {
         Some(Text::Ejected)
     } else if view.spares.contains(&node) {
@@ -193,6 +194,7 @@ impl WorkerModel {
         }
     }
 
+    /// Returns the CSS class and the label for the worker's health.
     pub fn health_label(&self) -> (&'static str, Text) {
         match self.health {
             Health::Crashed => ("crashed", Text::Crashed),

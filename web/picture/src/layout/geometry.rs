@@ -46,7 +46,7 @@ impl Rect {
     }
 
     /// Returns the point at which the line from the centre to `to` leaves the inscribed circle.
-    pub fn disc_border(&self, to: Point) -> Point {
+    /*>>disc_border_point*/ pub fn disc_border(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = (dx * dx + dy * dy).sqrt().max(1e-9);
@@ -70,7 +70,7 @@ impl Track {
     }
 
     /// Returns the point at `fraction` (0 to 1) of the track's length.
-    pub fn at(&self, fraction: f64) -> Point {
+    /*>>point_at*/ pub fn at(&self, fraction: f64) -> Point {
         let mut remaining = fraction.clamp(0.0, 1.0) * self.length;
         for pair in self.points.windows(2) {
             let segment_length = distance(pair[0], pair[1]);
@@ -94,7 +94,7 @@ impl Track {
     }
 
     /// Returns the track as SVG path data.
-    pub fn path(&self) -> String {
+    /*>>svg_path*/ pub fn path(&self) -> String {
         let mut data = String::new();
         for (index, point) in self.points.iter().enumerate() {
             data.push(if index == 0 { 'M' } else { 'L' });
@@ -106,7 +106,7 @@ impl Track {
 
 /// Returns a straight track from the border of the rectangle `from` to the border of the circle
 /// inscribed in `to`.
-pub fn straight(from: Rect, to: Rect) -> Track {
+/*>>straight_track*/ pub fn straight(from: Rect, to: Rect) -> Track {
     let start = from.border_point(to.middle());
     let end = to.disc_border(from.middle());
     Track::new(vec![start, end])
@@ -116,7 +116,7 @@ pub fn straight(from: Rect, to: Rect) -> Track {
 const SIDE_OFFSET: f64 = 3.5;
 
 /// Returns a track between two discs, offset to the right of the direct line.
-pub fn chord(from: Rect, to: Rect) -> Track {
+/*>>peer_track*/ pub fn chord(from: Rect, to: Rect) -> Track {
     let start = from.disc_border(to.middle());
     let end = to.disc_border(from.middle());
     let length = distance(start, end).max(1e-9);

@@ -16,7 +16,7 @@ const LABEL_HEIGHT: u32 = 12;
 
 /// A node of the graph to lay out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Item {
+/*>>GraphItem*/ pub struct Item {
     /// The index of the item's layer, which must come after the layers of all its dependencies.
     pub layer: usize,
     /// The indexes of the items that this item depends on.
@@ -25,7 +25,7 @@ pub struct Item {
 
 /// The dimensions of the layout, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sizes {
+/*>>LayerSizes*/ pub struct Sizes {
     /// The width and height of a box.
     pub cell: (u32, u32),
     /// The gap between two layers.
@@ -51,7 +51,7 @@ pub struct Position {
 
 /// An edge from an item to another that depends on it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Line {
+/*>>GraphEdge*/ pub struct Line {
     /// The index of the dependency.
     pub from: usize,
     /// The index of the dependent item.
@@ -59,7 +59,7 @@ pub struct Line {
     /// The data of an SVG path.
     pub path: String,
     /// The position at which the edge's label ends, just before the end of the edge.
-    pub label: (u32, u32),
+    /*>>label_position*/ pub label: (u32, u32),
 }
 
 /// An entry of a layer: the box of an item, or the lane of an edge (from, to) that crosses the
@@ -72,11 +72,11 @@ enum Slot {
 
 /// A computed layout: the positions of all boxes and the edges between them.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Layers {
+/*>>LayeredLayout*/ pub struct Layers {
     /// The item indexes of each layer, in display order.
     layers: Vec<Vec<usize>>,
     positions: Vec<Position>,
-    lines: Vec<Line>,
+    /*>>edges*/ lines: Vec<Line>,
     sizes: Sizes,
     /// The total width, in pixels.
     pub width: u32,
@@ -158,7 +158,7 @@ impl Layers {
     }
 
     /// Returns the edges between boxes.
-    pub fn lines(&self) -> impl Iterator<Item = &Line> {
+    /*>>edges*/ pub fn lines(&self) -> impl Iterator<Item = &Line> {
         self.lines.iter()
     }
 
@@ -261,7 +261,7 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
     layers
 }
 
-fn lines(
+/*>>route_edges*/ fn lines(
     items: &[Item],
     corners: &[(u32, u32)],
     lanes: &BTreeMap<(usize, usize), Vec<(u32, u32)>>,
@@ -270,24 +270,25 @@ fn lines(
     let (along, across) = sizes.extents();
     let mut lines = Vec::new();
     for (to, item) in items.iter().enumerate() {
-        let target = corners[to];
+        let (target_along, target_across) = corners[to];
         // Order incoming edges by where they come from, so that they do not cross just before the
         // box.
         let incoming_offset = |from: &usize| {
             let lane = lanes.get(&(*from, to)).and_then(|lane| lane.last());
-            lane.copied().unwrap_or(corners[*from]).1
+            let (_, offset) = lane.copied().unwrap_or(corners[*from]);
+offset
         };
         let mut dependencies = item.dependencies.clone();
         dependencies.order_by_key(|from| (incoming_offset(from), *from));
         let count = dependencies.len() as u32;
         for (row, from) in dependencies.into_iter().enumerate() {
-            let start = corners[from];
-            let end = (target.0, target.1 + across * (row as u32 + 1) / (count + 1));
-            let mut points = vec![(start.0 + along, start.1 + across / 2)];
-            for lane in lanes.get(&(from, to)).into_iter().flatten() {
-                points.extend([
-                    (lane.0, lane.1 + sizes.lane / 2),
-                    (lane.0 + along, lane.1 + sizes.lane / 2),
+            let (start_along, start_across) = corners[from];
+let end = (target_along, target_across + across * (row as u32 + 1) / (count + 1));
+let mut points = vec![(start_along + along, start_across + across / 2)];
+for &(lane_along, lane_across) in lanes.get(&(from, to)).into_iter().flatten() {
+points.extend([
+(lane_along, lane_across + sizes.lane / 2),
+(lane_along + along, lane_across + sizes.lane / 2),
                 ]);
             }
             points.push(end);
@@ -310,16 +311,16 @@ fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
     };
     let mut data = format!("M{}", format_point(points[0]));
     for pair in points.windows(2) {
-        let [(a, row), (b, other)] = [pair[0], pair[1]];
-        if row == other {
-            data += &format!("L{}", format_point((b, other)));
+        let [(from_along, from_across), (to_along, to_across)] = [pair[0], pair[1]];
+        if from_across == to_across {
+            data += &format!("L{}", format_point((to_along, to_across)));
         } else {
-            let bend = b.saturating_sub(a) / 2;
+            let bend = to_along.saturating_sub(from_along) / 2;
             data += &format!(
                 "C{} {} {}",
-                format_point((a + bend, row)),
-                format_point((b - bend, other)),
-                format_point((b, other))
+                format_point((from_along + bend, from_across)),
+                format_point((to_along - bend, to_across)),
+                format_point((to_along, to_across))
             );
         }
     }

@@ -19,10 +19,10 @@ pub enum LogCell {
     Snapshot {
         term: u64,
     },
-    Nothing,
+    /*>>Empty*/ Nothing,
 }
 
-pub fn entry(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
+/*>>log_cell_at*/ pub fn entry(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
     let replica = &node.replica;
     let visible_count = replica.log_terms.len() as u64;
     let last = replica.last_index.0;

@@ -22,7 +22,7 @@ pub struct MapLayout {
     /// One tile for each worker.
     pub tiles: Vec<Tile>,
     /// Each region's name with its x and y. Empty if there is only one region.
-    pub names: Vec<(String, f64, f64)>,
+    /*>>region_labels*/ pub names: Vec<(String, f64, f64)>,
 }
 
 impl MapLayout {
@@ -36,8 +36,8 @@ impl MapLayout {
         let workers: Vec<_> = workers.collect();
         let mut regions: Vec<(RegionId, &str, Vec<usize>)> = Vec::new();
         for (index, (_, region, name)) in workers.iter().enumerate() {
-            match regions.iter_mut().find(|entry| entry.0 == *region) {
-                Some(entry) => entry.2.push(index),
+            match regions.iter_mut().find(|(id, ..)| *id == *region) {
+                Some((.., indexes)) => indexes.push(index),
                 None => regions.push((*region, name, vec![index])),
             }
         }
@@ -46,7 +46,7 @@ impl MapLayout {
             let columns = (width / size).floor().max(1.0);
             regions
                 .iter()
-                .map(|region| (region.2.len() as f64 / columns).ceil() * size + name_height)
+                .map(|(.., indexes)| (indexes.len() as f64 / columns).ceil() * size + name_height)
                 .sum::<f64>()
         };
         let mut size = 64.0;
@@ -75,7 +75,7 @@ impl MapLayout {
     }
 
     /// Returns the worker whose tile contains the point.
-    pub fn at(&self, x: f64, y: f64) -> Option<NodeId> {
+    /*>>worker_at*/ pub fn at(&self, x: f64, y: f64) -> Option<NodeId> {
         let inside = |tile: &&Tile| {
             x >= tile.x && y >= tile.y && x < tile.x + tile.size && y < tile.y + tile.size
         };
@@ -108,7 +108,7 @@ impl MapLayout {
 
 /// A worker's load level, based on its running tasks and its waiting tasks per CPU.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Heat {
+/*>>LoadLevel*/ pub enum Heat {
     /// The worker has crashed.
     Down,
     /// No task is running.
@@ -126,7 +126,7 @@ impl Heat {
     pub const ALL: [Self; 5] = [Self::Down, Self::Idle, Self::Busy, Self::Warm, Self::Hot];
 
     /// Returns the CSS class for the legend.
-    pub fn class(self) -> &'static str {
+    /*>>css_class*/ pub fn class(self) -> &'static str {
         match self {
             Self::Down => "down",
             Self::Idle => "idle",
@@ -138,6 +138,7 @@ impl Heat {
 
     /// Returns the load level of `worker`.
     pub fn from_worker(worker: &WorkerView) -> Self {
+        // Resource 0 is the CPU.
         let waiting = worker.queue.length as f64 / worker.capacity[0].max(1.0);
         if worker.health == Health::Crashed {
             Self::Down

@@ -7,13 +7,13 @@ use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::{MessageView, View};
 
 /// The SVG path of the plus sign inside a reply that grants a request.
-pub const PLUS: &str = "M-2.3 0h4.6M0 -2.3v4.6";
+/*>>PLUS_SIGN_PATH*/ pub const PLUS: &str = "M-2.3 0h4.6M0 -2.3v4.6";
 /// The SVG path of the minus sign inside a reply that refuses a request.
-pub const MINUS: &str = "M-2.3 0h4.6";
+/*>>MINUS_SIGN_PATH*/ pub const MINUS: &str = "M-2.3 0h4.6";
 
 /// The property that determines a message's colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hue {
+/*>>ColourSource*/ pub(crate) enum Hue {
     /// The sender's term, for messages between control nodes.
     Term(u64),
     /// The class of the message's task.
@@ -23,7 +23,7 @@ pub(crate) enum Hue {
 }
 
 /// Returns the CSS classes that select the shape for a kind of message.
-pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
+/*>>shape_css_classes*/ pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
     match kind {
         MessageKind::Submit
         | MessageKind::Order
@@ -57,7 +57,7 @@ pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
 
 /// Returns the source of a message's colour: the sender's term between control nodes, and otherwise
 /// the task's class, if any.
-pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
+/*>>colour_source_of*/ pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
     let term = match (message.from, message.to) {
         (Site::Control(from), Site::Control(_)) => {
             view.control.get(from.index()).map(|node| ordinal(view, node.replica.current_term))

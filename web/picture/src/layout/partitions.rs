@@ -20,7 +20,7 @@ pub type Line = [f64; 4];
 
 /// Returns, for each control node, the lowest index in its connected component. Two nodes are
 /// connected unless both directions between them are cut.
-pub fn groups(view: &View) -> Vec<usize> {
+/*>>connected_components*/ pub fn groups(view: &View) -> Vec<usize> {
     let nodes = &view.control;
     let is_cut = |from: usize, to: usize| {
         let link = (Site::Control(nodes[from].id), Site::Control(nodes[to].id));
@@ -106,7 +106,7 @@ pub fn midpoint_and_angle([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
 
 /// Returns, for each site that is not a control node, the control nodes from which it is cut off in
 /// either direction.
-pub fn unreachable(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
+/*>>unreachable_replicas*/ pub fn unreachable(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
     let mut unreachable: BTreeMap<Site, BTreeSet<ReplicaId>> = BTreeMap::new();
     for link in &view.cuts {
         match *link {
@@ -128,7 +128,7 @@ mod tests {
     use switchyard::scenario::Scenario;
     use switchyard::world::World;
 
-    fn view(step: &str) -> View {
+    /*>>view_after*/ fn view(step: &str) -> View {
         let text = format!(
             "version: 1\ncontrol: {{raft: {{nodes: 5}}}}\nnodes: [{{count: 2}}]\nuntil: 2s\nscript: [{{at: 1s, {step}}}]\n"
         );

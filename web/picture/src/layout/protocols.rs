@@ -27,7 +27,7 @@ const LIVE_ROWS: [usize; 6] =
     [TERM_ROW, LEADER_ROW, ELECTION_ROW, UNCOMMITTED_ENTRIES_ROW, REPLICATION_ROW, COMMIT_ROW];
 
 /// The time for which a commit is marked as having just happened.
-const RECENT: Duration = Duration::from_millis(20);
+/*>>COMMIT_HIGHLIGHT_TIME*/ const RECENT: Duration = Duration::from_millis(20);
 
 pub struct Row {
     pub label: &'static str,
@@ -45,7 +45,7 @@ pub struct Cell {
 }
 
 /// One phase of a failover, the time from a leader's fault to the next answer to a client.
-pub struct Interval {
+/*>>FailoverPhase*/ pub struct Interval {
     pub name: &'static str,
     /// The phase index: 0 until the protocol reacts to the fault, then the phases of [`Failover`].
     pub phase: usize,
@@ -136,7 +136,7 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
 }
 
 /// Returns a cell that shows whether `lane` answers requests.
-pub fn status(lane: &Frame, lang: Lang) -> Cell {
+/*>>availability_cell*/ pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe_metrics(lane);
     let bad = |text, value: &str| Cell {
         is_bad: true,
@@ -163,7 +163,7 @@ fn has_probe(lane: &Frame) -> bool {
 }
 
 /// Returns the phases of the failover since the last fault of the lane's leader.
-pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
+/*>>failover_phases*/ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
     let Some((Failover { fault, phases, answered }, profile)) =
         probe_metrics(lane).failover.zip(profile(&lane.view))
     else {
@@ -204,11 +204,12 @@ pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
 }
 
 /// Returns the leader, or else the live node with the highest term and the longest log.
-pub fn most_advanced(lane: &Frame) -> Option<&ControlView> {
+/*>>most_up_to_date_node*/ pub fn most_advanced(lane: &Frame) -> Option<&ControlView> {
     let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
     lane.leader().or(up.max_by_key(|node| (node.replica.current_term, node.replica.last_index)))
 }
 
+/// Returns the last six entries of the node's log.
 pub fn last_entries(node: &ControlView) -> &[EntryView] {
     &node.log[node.log.len().saturating_sub(6)..]
 }
@@ -326,7 +327,7 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 }
 
 /// Returns the rows of the terminology table that are in neither [`live_rows`] nor [`cost_rows`].
-pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+/*>>static_rows*/ pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     let is_measured =
         |row| (MESSAGES_ROW..=DISK_WRITES_ROW).contains(&row) && lanes.iter().any(has_probe);
     let rows = (0..ROSETTA.len()).filter(|row| !LIVE_ROWS.contains(row) && !is_measured(*row));

@@ -1,5 +1,4 @@
-//! The layout of the control nodes as a ring: their positions ("seats"), the votes they have
-//! collected, and the label in the centre.
+//! The layout of the control nodes as a ring: their positions, the votes they have collected, and the label in the centre.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
@@ -15,10 +14,10 @@ const RADIUS: f64 = 36.0;
 const TERM_COLOURS: u64 = 6;
 
 /// The SVG path of the leader's crown, in the node icon's 80 by 80 box.
-pub const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
+/*>>CROWN_PATH*/ pub const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
 
 /// Returns the CSS class that colours `term`.
-pub fn term_class(term: u64) -> String {
+/*>>term_css_class*/ pub fn term_class(term: u64) -> String {
     match term {
         0 => "t-none".to_owned(),
         term => format!("t-{}", (term - 1) % TERM_COLOURS),
@@ -27,8 +26,8 @@ pub fn term_class(term: u64) -> String {
 
 /// A vote in an election, with the voter's index in the ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Ballot {
-    pub seat_index: usize,
+/*>>VoteMarker*/ pub struct Ballot {
+    /*>>voter_index*/ pub seat_index: usize,
     pub kind: &'static str,
 }
 
@@ -56,16 +55,16 @@ pub struct ControlNodeModel {
 impl ControlNodeModel {
     pub fn new(node: &ControlView, nodes: &[ControlView], vocabulary: Vocabulary) -> Self {
         let replica = &node.replica;
-        let seat_index = |id: ReplicaId| nodes.iter().position(|other| other.id == id);
+        let ring_index = |id: ReplicaId| nodes.iter().position(|other| other.id == id);
         let is_campaigning = matches!(replica.role, Role::Candidate | Role::PreCandidate)
             && node.health != Health::Crashed;
         let ballots = |set: ReplicaSet, kind| {
             let peers = set
                 .iter()
                 .filter(|id| *id != node.id && is_campaigning)
-                .filter_map(seat_index)
+                .filter_map(ring_index)
                 .collect::<Vec<_>>();
-            peers.into_iter().map(move |seat_index| Ballot { seat_index, kind })
+            peers.into_iter().map(move |voter_index| Ballot { seat_index: voter_index, kind })
         };
         let votes = &replica.votes;
         Self {
@@ -115,7 +114,7 @@ impl ControlNodeModel {
 
 /// Returns the position of node `index` of `count`, in percent of the ring's box. The first node is
 /// at the top, and the others follow clockwise.
-pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
+/*>>ring_position*/ pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
     if count <= 1 {
         return [50.0, 50.0];
     }
@@ -125,7 +124,7 @@ pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
 
 /// Returns the side of a node on which its name goes: outside the ring, so that no message covers
 /// it.
-pub fn side_of([x, y]: [f64; 2]) -> &'static str {
+/*>>label_side*/ pub fn side_of([x, y]: [f64; 2]) -> &'static str {
     match (x, y) {
         (x, _) if x < 49.0 => "west",
         (x, _) if x > 51.0 => "east",
@@ -135,12 +134,13 @@ pub fn side_of([x, y]: [f64; 2]) -> &'static str {
 }
 
 /// Returns the position of `ballot` within the icon of node `index`, in the direction of the voter.
-pub fn ballot_at(ballot: &Ballot, index: usize, count: usize) -> [f64; 2] {
+/*>>vote_marker_position*/ pub fn ballot_at(ballot: &Ballot, index: usize, count: usize) -> [f64; 2] {
     let [x0, y0] = seat_at(index, count);
     let [x1, y1] = seat_at(ballot.seat_index, count);
     let (dx, dy) = (x1 - x0, y1 - y0);
     let distance = (dx * dx + dy * dy).sqrt().max(1e-9);
-    [40.0 + 21.0 * dx / distance, 40.0 + 21.0 * dy / distance]
+    // The marker is 21 units from the centre of the icon's 80 by 80 box.
+[40.0 + 21.0 * dx / distance, 40.0 + 21.0 * dy / distance]
 }
 
 /// Returns the lines for the ring's centre: the term, the leader or the candidate's votes, and the
@@ -183,7 +183,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
 
 /// Returns the count shown on the control plane (recorded tasks or ready containers), and its
 /// label.
-pub fn ledger_count(view: &View) -> (String, Text) {
+/*>>control_plane_counter*/ pub fn ledger_count(view: &View) -> (String, Text) {
     let tally = &view.container_tally;
     if view.classes.is_empty() && !view.services.is_empty() {
         (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady)
@@ -197,7 +197,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seats_go_clockwise_from_the_top() {
+    fn nodes_go_clockwise_from_the_top() {
         assert_eq!(seat_at(0, 5), [50.0, 50.0 - RADIUS]);
         let [x, y] = seat_at(1, 4);
         assert!((x - 50.0 - RADIUS).abs() < 1e-9);

@@ -29,7 +29,7 @@ pub fn column_counts(workers: usize) -> (usize, usize) {
 }
 
 /// Returns the names of the policy that chooses a node and of the queue policy.
-pub fn policies_label(view: &View, lang: Lang) -> [&'static str; 2] {
+/*>>policy_names*/ pub fn policies_label(view: &View, lang: Lang) -> [&'static str; 2] {
     let balancer = match view.place_policy.key {
         "balancer" => name_of_key::<Balance>(lang, view.balance_policy.key),
         key => name_of_key::<Place>(lang, key),

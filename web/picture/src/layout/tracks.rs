@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use switchyard::trace::Site;
 
 /// The space between rows of cards, as in the style sheet.
-pub const GAP: f64 = 14.0;
+/*>>CARD_ROW_GAP*/ pub const GAP: f64 = 14.0;
 
 /// The positions of the elements on the stage.
 #[derive(Default)]
@@ -15,9 +15,9 @@ pub struct StageLayout {
     /// The rectangles of the clients, gateway, control nodes and workers.
     pub rects: BTreeMap<Site, Rect>,
     /// The rectangle of the whole control plane, which is a single disc or a ring of nodes.
-    pub hub: Rect,
+    /*>>control_plane*/ pub hub: Rect,
     /// The bounding box of all workers.
-    pub grid: Rect,
+    /*>>worker_grid*/ pub grid: Rect,
     /// Whether the clients are arranged in one column.
     pub clients_in_column: bool,
 }
@@ -51,7 +51,7 @@ impl StageLayout {
 
     /// Returns SVG path data for the permanently drawn tracks: from the clients to the gateway, on
     /// to the control plane, and to each worker.
-    pub fn rails(&self) -> String {
+    /*>>static_tracks_path*/ pub fn rails(&self) -> String {
         let StageLayout { hub, grid, ref rects, .. } = *self;
         let gateway = rects.get(&Site::Gateway);
         let mut path =

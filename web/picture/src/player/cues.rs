@@ -45,7 +45,7 @@ impl Player {
     }
 
     /// Records that the stop `condition` has just paused the run at event `seq`.
-    pub fn note_stop(&mut self, condition: &str, seq: Seq) {
+    /*>>add_stop_cue*/ pub fn note_stop(&mut self, condition: &str, seq: Seq) {
         let now = self.session.borrow().now();
         if let Some(cues) = &mut self.cues {
             cues.add_stop(condition, now, seq);

@@ -11,19 +11,19 @@ use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 
 /// The real seconds of normal playback at the start of a run.
-const OPENING_S: u64 = 2;
+/*>>NORMAL_SECONDS_AT_START*/ const OPENING_S: u64 = 2;
 /// The real seconds of normal playback after a highlight.
-const AFTERMATH_S: u64 = 5;
+/*>>NORMAL_SECONDS_AFTER*/ const AFTERMATH_S: u64 = 5;
 /// The real seconds of normal playback before a highlight.
-const RUN_UP_S: u64 = 1;
+/*>>NORMAL_SECONDS_BEFORE*/ const RUN_UP_S: u64 = 1;
 /// The target real time for playing an uneventful interval, in microseconds. It may take up to 2.5
 /// times as long.
 const FAST_FORWARD_US: u64 = 1_000_000;
 
 /// The times in a run that are worth watching.
 pub(super) struct Highlights {
-    /// The arrival time of the first task. There is nothing to see before it.
-    opening: Time,
+    /// The time before which there is nothing to see: the first arrival or the [`turning_point`], whichever is earlier. It is zero in a run with control nodes or services.
+    /*>>first_activity*/ opening: Time,
     /// The times of the highlights, in ascending order.
     times: Vec<Time>,
 }
@@ -85,13 +85,13 @@ fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
 impl Player {
     /// Returns the current playback speed and the latest time until which it applies. Fast-forward
     /// is off once the user has applied an input or chosen a speed.
-    pub(super) fn pace(&self) -> (Speed, Time) {
-        let eased = self.easing.effective_speed(self.speed);
+    /*>>current_speed_and_end*/ pub(super) fn pace(&self) -> (Speed, Time) {
+        let slowed = self.easing.effective_speed(self.speed);
         let session = self.session.borrow();
         let may_fast_forward = self.playing
             && self.easing.enabled
             && !self.is_speed_chosen
-            && eased == self.speed
+            && slowed == self.speed
             && session.inputs().is_empty();
         let final_frame = self
             .lookahead
@@ -99,8 +99,8 @@ impl Player {
             .and_then(|ahead| ahead.final_frame.as_ref())
             .filter(|_| may_fast_forward);
         final_frame
-            .and_then(|(_, highlights)| highlights.speed(session.now(), eased))
-            .unwrap_or((eased, Time::NEVER))
+            .and_then(|(_, highlights)| highlights.speed(session.now(), slowed))
+            .unwrap_or((slowed, Time::NEVER))
     }
 }
 
@@ -125,7 +125,7 @@ mod tests {
     }
 
     /// Plays up to `until` and returns the real time that it took.
-    fn watch(player: &mut Player, until: Time) -> Duration {
+    /*>>play_until*/ fn watch(player: &mut Player, until: Time) -> Duration {
         let mut watched = Duration::ZERO;
         while player.playing() && player.frame().view.now < until {
             player.advance(FRAME, || false);

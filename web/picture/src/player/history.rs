@@ -35,7 +35,7 @@ impl Player {
 
     /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses
     /// and returns it.
-    pub fn undo(&mut self, redo: bool) -> Option<Deed> {
+    /*>>undo_or_redo*/ pub fn undo(&mut self, redo: bool) -> Option<Deed> {
         let previous_run = self.session.borrow().run();
         let action =
             if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
@@ -55,7 +55,7 @@ impl Player {
         self.run_id
     }
 
-    /// Pauses the run when `condition` becomes true.
+    /// Pauses the run when `condition` becomes true. A new condition is ignored if there are already [`STOPS_MAX`].
     ///
     /// # Errors
     /// Returns an error, with its position, if `condition` cannot be parsed or uses an unknown
@@ -77,7 +77,7 @@ impl Player {
     }
 
     /// Removes the stop condition at `index`.
-    pub fn remove_stop(&mut self, index: usize) {
+    /*>>remove_stop_condition*/ pub fn remove_stop(&mut self, index: usize) {
         let remaining = self.watch.predicates().enumerate().filter(|(other, _)| *other != index);
         self.watch =
             Watch::new(remaining.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
@@ -90,7 +90,7 @@ impl Player {
 
     /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none,
     /// or if none was found before `is_out_of_time` returned true.
-    pub fn jump(
+    /*>>jump_to_event*/ pub fn jump(
         &mut self,
         kind: EventCategory,
         forward: bool,

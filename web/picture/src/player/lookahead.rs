@@ -38,7 +38,7 @@ impl Lookahead {
     }
 
     /// Simulates some batches. Returns whether the lookahead has finished or given up.
-    fn work(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    /*>>advance*/ fn work(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
         for _ in 0..BATCHES_MAX {
             let Some(player) = self.player.as_mut() else { break };
             let mut session = player.session.borrow_mut();
@@ -68,7 +68,7 @@ impl Lookahead {
 impl Player {
     /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is
     /// false, discards it.
-    pub fn look_ahead(&mut self, enabled: bool) {
+    /*>>set_lookahead_enabled*/ pub fn look_ahead(&mut self, enabled: bool) {
         let session = self.session.borrow();
         let is_current =
             |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
@@ -85,7 +85,7 @@ impl Player {
 
     /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the
     /// work.
-    pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+    /*>>advance_lookahead*/ pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         self.is_looking_ahead()
             && self
                 .lookahead

@@ -45,7 +45,7 @@ impl Player {
 
     /// Checks that every compared protocol supports `input`, because an input goes to all lanes or
     /// to none.
-    pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
+    /*>>check_protocols_support*/ pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
         let compared = self.session.borrow().scenario().compared();
         let mut all_abilities = compared.iter().filter_map(ControlPolicy::abilities);
         all_abilities

@@ -88,7 +88,7 @@ impl Player {
 
     /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at
     /// the normal end of the run.
-    pub fn destination(&self) -> Time {
+    /*>>target_time*/ pub fn destination(&self) -> Time {
         let session = self.session.borrow();
         let has_ended = session.is_over() && session.world().script_fault().is_none();
         self.seek_target.unwrap_or(if has_ended { Time::NEVER } else { session.now() })

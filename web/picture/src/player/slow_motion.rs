@@ -14,10 +14,10 @@ use switchyard::view::{Health, View};
 
 /// The real time over which one election timeout is played, at least, while the control nodes wait
 /// for a leader.
-const WAITING_US: u64 = 2_000_000;
+/*>>WAITING_PLAYBACK_US*/ const WAITING_US: u64 = 2_000_000;
 /// The real time over which one election timeout is played, at least, while votes are in flight.
 /// Voting takes only a fraction of a timeout.
-const VOTING_US: u64 = 12_000_000;
+/*>>VOTING_PLAYBACK_US*/ const VOTING_US: u64 = 12_000_000;
 
 /// The simulated time for which an election is slowed down when protocols are compared side by
 /// side.
@@ -31,8 +31,8 @@ const ELECTION_GAP: Duration = Duration::SECOND;
 
 /// The state of automatic slow motion.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Easing {
-    /// Whether slow motion is enabled.
+/*>>SlowMotion*/ pub(super) struct Easing {
+    /// Whether slow motion, and with it automatic fast-forward, is enabled.
     pub enabled: bool,
     /// The slow-motion speed, or `None` outside an election.
     slow: Option<Speed>,
@@ -106,7 +106,7 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let is_first_election = !timeline
         .marks()
         .iter()
-        .any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
+        .any(|mark| mark.kind == MarkKind::Elected && mark.seq < view.next);
     if view.control.len() < 2
         || has_leader
         || (is_first_election && !view.classes.is_empty())
@@ -142,7 +142,7 @@ mod tests {
 
     /// Plays a run to its end. Returns the total real time in slow motion, and the number of
     /// leaders elected during it.
-    fn watch(scenario: Scenario) -> (Duration, usize) {
+    /*>>measure_slow_motion*/ fn watch(scenario: Scenario) -> (Duration, usize) {
         let mut player = Player::new(scenario).unwrap();
         player.set_easing(true, true, false);
         let mut slowed = Duration::ZERO;

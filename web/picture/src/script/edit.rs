@@ -21,7 +21,7 @@ pub struct Edit {
 
 impl Edit {
     /// Creates a replacement that leaves the caret after the new text.
-    fn typed(range: Range<usize>, text: String) -> Self {
+    /*>>replacement*/ fn typed(range: Range<usize>, text: String) -> Self {
         let caret = range.start + text.len();
         Self { range, text, selection: caret..caret }
     }
@@ -82,14 +82,14 @@ fn outdent(line: &str) -> &str {
 /// Returns the byte range that a script error refers to. If the error suggests a fix, that is the
 /// occurrence of the misspelled word nearest to its column; otherwise it is the word or symbol at
 /// its column.
-pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
+/*>>error_range*/ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
     let line_index = (fault.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(line_index).map(|line| line.len() + 1).sum();
     let line = source.split('\n').nth(line_index)?;
     let column = line
         .char_indices()
         .nth((fault.column as usize).saturating_sub(1))
-        .map_or(line.len(), |it| it.0);
+        .map_or(line.len(), |(offset, _)| offset);
     let (offset, length) = match &fault.fix {
         Some((misspelled, _)) => {
             let joins =
@@ -120,12 +120,12 @@ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
 
 /// Returns the edit that a script error suggests, or `None` if there is no suggestion or the word
 /// is no longer there.
-pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
+/*>>suggested_fix*/ pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
     Some(Edit::typed(fault_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
 }
 
 /// Converts an offset in UTF-16 code units to a byte offset.
-pub fn to_bytes(source: &str, units: u32) -> usize {
+/*>>to_byte_offset*/ pub fn to_bytes(source: &str, units: u32) -> usize {
     let mut units_seen = 0;
     let found = source.char_indices().find(|(_, character)| {
         units_seen += character.len_utf16();
@@ -135,7 +135,7 @@ pub fn to_bytes(source: &str, units: u32) -> usize {
 }
 
 /// Converts a byte offset to an offset in UTF-16 code units.
-pub fn to_utf16(source: &str, bytes: usize) -> u32 {
+/*>>to_utf16_offset*/ pub fn to_utf16(source: &str, bytes: usize) -> u32 {
     source[..bytes].encode_utf16().count() as u32
 }
 
@@ -145,7 +145,7 @@ mod tests {
 
     /// Returns the source after pressing `key`. One `|` marks the caret, and two enclose a
     /// selection.
-    fn pressed(key: &str, marked: &str) -> String {
+    /*>>after_key_press*/ fn pressed(key: &str, marked: &str) -> String {
         let source = marked.replace('|', "");
         let from = marked.find('|').unwrap();
         let to = marked.rfind('|').unwrap().saturating_sub(1).max(from);

@@ -19,7 +19,7 @@ use switchyard::session::Session;
 use switchyard::view::TaskPhase;
 
 /// The number of steps between two checks of the time budget.
-const BATCH: u64 = 1_000;
+/*>>BATCH_STEPS*/ const BATCH: u64 = 1_000;
 /// The maximum number of steps per run. A longer run has no result.
 const STEPS_MAX: u64 = 3_000_000;
 /// The maximum number of bars in a row's Gantt chart. A run with more gets no chart.
@@ -27,7 +27,7 @@ const BARS_MAX: usize = 240;
 
 /// The policy that produced a schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ScheduleAuthor {
+/*>>ComparedPolicy*/ pub enum ScheduleAuthor {
     /// The user's script.
     UserScript,
     /// The built-in policy with this key.
@@ -71,14 +71,14 @@ pub enum Outcome {
 #[derive(Clone, Debug)]
 pub struct Row {
     /// The policy that the row describes.
-    pub author: ScheduleAuthor,
+    /*>>policy*/ pub author: ScheduleAuthor,
     /// The result, or `None` until it has been computed.
     pub outcome: Option<Outcome>,
     config: Rc<RunConfig>,
 }
 
 /// A metric of a whole run, for which lower is better.
-pub struct Measure {
+/*>>ComparisonMetric*/ pub struct Measure {
     /// The column heading.
     pub label: Text,
     /// Whether the value is in seconds rather than a plain number.
@@ -88,11 +88,11 @@ pub struct Measure {
     metric: &'static str,
 }
 
-const fn time(label: Text, metric: &'static str) -> Measure {
+/*>>time_metric*/ const fn time(label: Text, metric: &'static str) -> Measure {
     Measure { label, is_time: true, metric }
 }
 
-const fn count(label: Text, metric: &'static str) -> Measure {
+/*>>count_metric*/ const fn count(label: Text, metric: &'static str) -> Measure {
     Measure { label, is_time: false, metric }
 }
 
@@ -115,14 +115,14 @@ const REPLICAS: &[Measure] = &[
 
 impl Measure {
     /// Returns the metric's `expect` key for `scenario`.
-    pub fn metric_in(&self, scenario: &Scenario) -> String {
+    /*>>expect_key*/ pub fn metric_in(&self, scenario: &Scenario) -> String {
         let scaled = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first());
         self.metric.replace('*', scaled.map_or("", |scaled| &scaled.service))
     }
 }
 
 /// Returns the metrics by which policies of this `role` are compared.
-pub fn measures(role: Role) -> &'static [Measure] {
+/*>>comparison_metrics*/ pub fn measures(role: Role) -> &'static [Measure] {
     match role {
         Role::Queue | Role::Place => WAITS,
         Role::Balance => TURNAROUNDS,
@@ -134,7 +134,7 @@ pub fn measures(role: Role) -> &'static [Measure] {
 /// Returns the keys of the built-in policies to compare with: first the simplest, then the one that
 /// the summary sentence uses. Autoscalers have no registry of keys, so the empty key means the
 /// rules in the scenario.
-pub fn rival_keys(role: Role) -> &'static [&'static str] {
+/*>>builtin_policy_keys*/ pub fn rival_keys(role: Role) -> &'static [&'static str] {
     match role {
         Role::Queue => &["fcfs", "sjf", "srtf"],
         Role::Balance => &["round_robin", "least_connections", "greedy"],
@@ -169,7 +169,7 @@ impl ScheduleAuthor {
 }
 
 /// A comparison that is computed incrementally.
-pub struct Rivals {
+/*>>PolicyComparison*/ pub struct Rivals {
     /// The kind of policy being compared.
     pub role: Role,
     /// The rows of the table, starting with the script's.
@@ -182,13 +182,13 @@ impl Rivals {
     /// Starts a comparison. Rows of an `earlier` comparison are reused if their configuration is
     /// unchanged, so editing the script costs only one run.
     pub fn new(config: &RunConfig, role: Role, earlier: Option<&Self>) -> Self {
-        let earlier_row = |author: ScheduleAuthor, config: &RunConfig| {
+        let earlier_row = |policy: ScheduleAuthor, config: &RunConfig| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
-            rows.iter().find(|row| row.author == author && *row.config == *config).cloned()
+            rows.iter().find(|row| row.author == policy && *row.config == *config).cloned()
         };
-        let row = |author, config: RunConfig| {
-            earlier_row(author, &config).unwrap_or_else(|| Row {
-                author,
+        let row = |policy, config: RunConfig| {
+            earlier_row(policy, &config).unwrap_or_else(|| Row {
+                author: policy,
                 outcome: None,
                 config: Rc::new(config),
             })
@@ -207,7 +207,7 @@ impl Rivals {
     }
 
     /// Simulates until `is_out_of_time` returns true. Returns whether every row has an outcome.
-    pub fn work(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+    /*>>advance*/ pub fn work(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         while let Some(index) = self.rows.iter().position(|row| row.outcome.is_none()) {
             let config = Rc::clone(&self.rows[index].config);
             let start_run = || {
@@ -297,6 +297,7 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let tasks_are_independent = scenario.workload.iter().all(|source| {
         source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty())
     });
+    // Resource 0 is the CPU.
     let has_one_processor = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
     if !tasks_are_independent
         || !has_one_processor

@@ -5,7 +5,7 @@
 
 /// The highlighting category of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+/*>>TokenKind*/ pub enum Kind {
     /// Names, operators and space.
     Plain,
     /// A Rhai keyword.
@@ -30,7 +30,7 @@ pub struct Token<'a> {
 const KEYWORDS: &str = "fn let const if else switch for in while loop do until break continue return throw try catch this";
 
 /// Returns the tokens of each line of `source`.
-pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
+/*>>tokenise_lines*/ pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
     let mut lines = Vec::new();
     let mut line = Vec::new();
     let mut rest = source;
@@ -49,7 +49,7 @@ pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
 }
 
 /// Returns whether `character` can be part of an identifier.
-pub fn is_word(character: char) -> bool {
+/*>>is_identifier_char*/ pub fn is_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
@@ -109,7 +109,7 @@ mod tests {
 
     /// Returns `source` with each highlighted token in brackets, prefixed by the initial of its
     /// kind.
-    fn marked(source: &str) -> String {
+    /*>>mark_tokens*/ fn marked(source: &str) -> String {
         let token = |token: &Token| match token.kind {
             Kind::Plain => token.text.to_owned(),
             kind => format!("{}[{}]", &format!("{kind:?}")[..1], token.text),

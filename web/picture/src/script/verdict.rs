@@ -18,7 +18,7 @@ pub fn format_value(measure: &Measure, value: f64) -> String {
 }
 
 /// Describes the value that an exercise's test measured and the bound that it requires.
-pub fn judgement(lang: Lang, judged: &Judged) -> String {
+/*>>describe_test_result*/ pub fn judgement(lang: Lang, judged: &Judged) -> String {
     if let Some(fault) = &judged.fault {
         return fault_sentence(lang, fault);
     }
@@ -58,7 +58,7 @@ impl Row {
 impl Rivals {
     /// Returns the work totals of `row` if it leaves far more unfinished than another row. Its
     /// times then cover only the finished tasks, so it cannot win.
-    pub fn shortfall(&self, row: &Row) -> Option<Work> {
+    /*>>unfinished_work*/ pub fn shortfall(&self, row: &Row) -> Option<Work> {
         let totals: Vec<_> =
             [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
         shortfalls(&totals)[0]
@@ -75,7 +75,7 @@ impl Rivals {
     }
 
     /// Returns a sentence on how the script performed, or `None` until all runs have finished.
-    pub fn verdict(&self, lang: Lang) -> Option<String> {
+    /*>>summary_sentence*/ pub fn verdict(&self, lang: Lang) -> Option<String> {
         let script_row =
             self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
         match &script_row.outcome {
@@ -102,6 +102,7 @@ impl Rivals {
         {
             return Some(lang.fill(Text::RivalSame, &[name(equal_row)]));
         }
+        // Compare with the second built-in policy, or with the only one.
         let rival = builtin().take(2).last()?;
         let changes = self.changes(lang, rival, script_row).join(lang.translate(Text::RivalAnd));
         Some(lang.fill(Text::RivalAgainst, &[name(rival), &changes]))
@@ -128,7 +129,7 @@ mod tests {
     use switchyard::scenario::Scenario;
     use switchyard::script::{Role, Script};
 
-    fn finished(scenario: &Scenario, role: Role, source: &str) -> Rivals {
+    /*>>finished_comparison*/ fn finished(scenario: &Scenario, role: Role, source: &str) -> Rivals {
         let mut rivals =
             Rivals::new(&scenario.scripted(role, Script::new(source)).into(), role, None);
         assert!(rivals.verdict(Lang::En).is_none());
@@ -136,7 +137,7 @@ mod tests {
         rivals
     }
 
-    fn queue(key: &str) -> Rivals {
+    /*>>compare_queue_key*/ fn queue(key: &str) -> Rivals {
         finished(
             &sample_scenario(Role::Queue).0,
             Role::Queue,

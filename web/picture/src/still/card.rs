@@ -9,7 +9,7 @@ use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws a worker's card so that it fills `rect`.
-pub fn card(
+/*>>draw_worker_card*/ pub fn card(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
@@ -20,8 +20,8 @@ pub fn card(
 ) {
     let Rect { x, y, width, height } = rect;
     let is_compact = height < 70.0;
-    let (condition, _) = model.health_label();
-    let is_unavailable = matches!(condition, "crashed" | "suspected");
+    let (health_class, _) = model.health_label();
+    let is_unavailable = matches!(health_class, "crashed" | "suspected");
     svg.rect([x, y, width, height], 12.0, Style::fill(Colour::Panel));
     if model.busy_percent > 0 {
         svg.rect(
@@ -67,8 +67,8 @@ pub fn card(
         Style::line(Colour::Line, 1.0)
     };
     svg.rect([x, y, width, height], 12.0, edge);
-    header(svg, lang, model, condition, rect);
-    let opacity = if condition == "crashed" { 0.45 } else { 1.0 };
+    header(svg, lang, model, health_class, rect);
+    let opacity = if health_class == "crashed" { 0.45 } else { 1.0 };
     let pad = if is_compact { 8.0 } else { 12.0 };
     let left = x + pad;
     let inner_width = width - 2.0 * pad;
@@ -107,7 +107,7 @@ pub fn card(
 }
 
 /// Draws the gauges of CPU and memory usage.
-fn gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], opacity: f64) {
+/*>>draw_gauges*/ fn gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], opacity: f64) {
     for (index, used) in model.used_percent.iter().flatten().enumerate() {
         let top = y + index as f64 * 8.0;
         let colour = if index == 0 { Colour::Soft } else { Colour::Strong };
@@ -124,7 +124,7 @@ fn gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], op
 }
 
 /// Draws the worker's name, and its current activity or fault.
-fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, condition: &str, rect: Rect) {
+/*>>draw_header*/ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, health_class: &str, rect: Rect) {
     let is_compact = rect.height < 70.0;
     let pad = if is_compact { 8.0 } else { 12.0 };
     let left = rect.x + pad;
@@ -137,8 +137,8 @@ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, condition: &str
         - text_fit::width_of(&name, 13.0)
         - if model.unreachable_label.is_some() { 26.0 } else { 8.0 };
     svg.text(left, baseline, TextStyle::new(13.0, Colour::Text).bold(), &name);
-    let is_unavailable = matches!(condition, "crashed" | "suspected");
-    let sign = match condition {
+    let is_unavailable = matches!(health_class, "crashed" | "suspected");
+    let sign = match health_class {
         "crashed" => "✕ ",
         "suspected" => "? ",
         _ => "",
@@ -161,14 +161,14 @@ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, condition: &str
 }
 
 /// Draws a broken line, the symbol for a node that is cut off from a control node.
-pub fn partition_mark(svg: &mut SvgBuilder, [x, y]: [f64; 2]) {
+/*>>draw_partition_mark*/ pub fn partition_mark(svg: &mut SvgBuilder, [x, y]: [f64; 2]) {
     svg.line([x - 7.0, y, x - 2.5, y], Style::line(Colour::Bad, 2.0));
     svg.line([x + 2.5, y, x + 7.0, y], Style::line(Colour::Bad, 2.0));
     svg.line([x - 2.0, y + 5.0, x + 2.0, y - 5.0], Style::line(Colour::Bad, 1.6));
 }
 
 /// Draws a progress bar for each running task.
-fn bars(
+/*>>draw_progress_bars*/ fn bars(
     svg: &mut SvgBuilder,
     model: &WorkerModel,
     worker: &WorkerView,
@@ -251,8 +251,8 @@ fn queue_slots(
     }
 }
 
-/// Draws a waiting task, with a red outline that thickens as the task waits longer.
-pub fn task(
+/// Draws a waiting task, with a red outline that thickens as the task waits longer. An abandoned task is drawn as a crossed-out box.
+/*>>draw_waiting_task*/ pub fn task(
     svg: &mut SvgBuilder,
     waiting: &Chip,
     [x, y]: [f64; 2],

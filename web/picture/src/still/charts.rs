@@ -11,7 +11,7 @@ const MARGIN: f64 = 20.0;
 const ROW_HEIGHT: f64 = 182.0;
 
 /// Draws the charts; returns their height.
-pub fn charts(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+/*>>draw*/ pub fn charts(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let charts = charts_for(frame);
     let columns = if width < 640.0 { 1 } else { 2 };
     let rows = charts.len().div_ceil(columns);

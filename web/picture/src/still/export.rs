@@ -76,9 +76,9 @@ impl DataExport {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExportRequest {
     /// The run and the time to export, encoded as the fragment of a share link.
-    pub run: String,
+    /*>>run_fragment*/ pub run: String,
     /// The export format: the key of a [`Kind`], or the extension of a [`DataExport`].
-    pub what: String,
+    /*>>format*/ pub what: String,
     /// The tag of a language.
     pub lang: String,
     /// The key of a [`ColourScheme`].
@@ -119,7 +119,7 @@ impl ExportRequest {
         Ok(times.map(move |at| draw(&mut player, at, &request)))
     }
 
-    fn session(&self) -> Result<(Session, Time), String> {
+    /*>>open_session*/ fn session(&self) -> Result<(Session, Time), String> {
         let mut run_link = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
         let link = &mut run_link.link;
         link.tree = Tree::single_branch(link.inputs().to_vec());
@@ -128,7 +128,7 @@ impl ExportRequest {
         Ok((run_link.open().map_err(|problem| problem.to_string())?.0, at))
     }
 
-    fn request(self) -> Result<Request, String> {
+    /*>>into_figure_options*/ fn request(self) -> Result<Request, String> {
         let kind = Kind::ALL.into_iter().find(|kind| kind.key() == self.what);
         Ok(Request {
             kind: kind.ok_or_else(|| format!("there is no figure {:?}", self.what))?,
@@ -147,7 +147,7 @@ impl ExportRequest {
 
 /// The number of steps per batch. Names are collected after each batch, before the world discards
 /// them.
-const STEPS: u64 = 1_000;
+/*>>BATCH_STEPS*/ const STEPS: u64 = 1_000;
 
 /// Simulates the run up to `at` and returns its data in the format `data`.
 fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io::Result<String> {

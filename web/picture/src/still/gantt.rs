@@ -14,7 +14,7 @@ const MARGIN: f64 = 20.0;
 const TOP: f64 = 16.0;
 
 /// Draws the chart; returns its height.
-pub fn gantt(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+/*>>draw*/ pub fn gantt(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let session = frame.session();
     let now = frame.view.now;
     if session.spans().is_empty() {

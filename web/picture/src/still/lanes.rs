@@ -32,7 +32,7 @@ struct Stroke {
     is_dashed: bool,
 }
 
-struct Picture<'a> {
+/*>>SpaceTimeDiagram*/ struct Picture<'a> {
     frame: &'a Frame,
     rows: Rows,
     window: Window,
@@ -44,7 +44,7 @@ struct Picture<'a> {
 }
 
 /// Draws the diagram and returns its height.
-pub fn lanes(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+/*>>draw*/ pub fn lanes(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let rows = Rows::new(frame, None);
     let now = frame.view.now;
     let session = frame.session();
@@ -98,7 +98,7 @@ impl Picture<'_> {
     }
 
     /// Draws the time axis, the lanes and their names.
-    fn background(&self, svg: &mut SvgBuilder, lang: Lang) {
+    /*>>draw_background*/ fn background(&self, svg: &mut SvgBuilder, lang: Lang) {
         let bottom = TOP + self.lane_height * self.rows.owners.len() as f64;
         let max_ticks = ((self.right - self.left) / 110.0).max(2.0) as u64;
         for (at, label) in ticks::time_ticks(self.window.from, self.window.to(), max_ticks) {
@@ -129,7 +129,7 @@ impl Picture<'_> {
         }
     }
 
-    fn interval(&self, svg: &mut SvgBuilder, lang: Lang, interval: &Interval, legend: &mut Legend) {
+    /*>>draw_interval*/ fn interval(&self, svg: &mut SvgBuilder, lang: Lang, interval: &Interval, legend: &mut Legend) {
         let left = self.x(interval.from).max(self.left);
         let right = self.x(interval.to.min(self.window.to())).min(self.right);
         if right <= left {
@@ -170,7 +170,7 @@ impl Picture<'_> {
         }
     }
 
-    fn lines(&self, svg: &mut SvgBuilder, lang: Lang, lines: &[Line], legend: &mut Legend) {
+    /*>>draw_messages*/ fn lines(&self, svg: &mut SvgBuilder, lang: Lang, lines: &[Line], legend: &mut Legend) {
         let mut strokes: BTreeMap<Stroke, String> = BTreeMap::new();
         let mut heads: BTreeMap<Colour, String> = BTreeMap::new();
         let mut lost = Vec::new();
@@ -228,8 +228,11 @@ impl Picture<'_> {
     /// Clips `line` to the diagram, and also returns whether the message ends within it. A run may
     /// end while a message is in flight.
     fn clip_line(&self, line: &Line) -> Option<([f64; 4], bool)> {
-        let (x1, y1) = (self.x(line.times.0), self.y(line.rows.0));
-        let (x2, y2) = (self.x(line.times.1), self.y(line.rows.1));
+        let (sent_at, arrives_at) = line.times;
+let (sender_row, receiver_row) = line.rows;
+let (x1, y1) = (self.x(sent_at), self.y(sender_row));
+let (x2, y2) = (self.x(arrives_at), self.y(receiver_row));
+        // A lost message stops three quarters of the way to its receiver.
         let fraction = if line.lost { 0.75 } else { 1.0 };
         let x2 = x1 + (x2 - x1) * fraction;
         let y2 = y1 + (y2 - y1) * fraction;
@@ -278,7 +281,7 @@ impl Picture<'_> {
         }
     }
 
-    fn dot(&self, svg: &mut SvgBuilder, dot: &Dot) {
+    /*>>draw_event*/ fn dot(&self, svg: &mut SvgBuilder, dot: &Dot) {
         let (x, y) = (self.x(dot.at), self.y(dot.row));
         let class = dot.task.and_then(|task| self.classes.by_task.get(task.index()));
         match dot.weight {

@@ -10,7 +10,7 @@ use switchyard::view::{ClassView, ContainerStatus};
 use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws the symbol of a task class with the given `size`, centred on a point.
-pub fn chip(
+/*>>draw_class_symbol*/ pub fn chip(
     svg: &mut SvgBuilder,
     class: u16,
     [x, y]: [f64; 2],
@@ -40,7 +40,7 @@ pub fn chip(
 }
 
 /// Draws a message. The shape shows its `kind`, and the colour shows its term or task class.
-pub fn message(
+/*>>draw_message_symbol*/ pub fn message(
     svg: &mut SvgBuilder,
     kind: MessageKind,
     hue: Hue,
@@ -78,7 +78,7 @@ pub fn message(
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     Class(u16),
-    Aged(u16),
+    /*>>LongWait*/ Aged(u16),
     Message(MessageKind, Option<bool>),
     Term(u64),
     Crown(u64),
@@ -87,18 +87,18 @@ pub enum Symbol {
     Down,
     Cut,
     Lost,
-    Dashed(u64),
+    /*>>Uncommitted*/ Dashed(u64),
     Applied(u64),
     Glyph(&'static str),
     Stroke(Colour, &'static str),
-    Hollow(u16),
+    /*>>BlockedOnIo*/ Hollow(u16),
     Container(ContainerStatus),
 }
 
 /// A list of symbols with their labels.
 pub type Legend = Vec<(Symbol, String)>;
 
-/// Returns a legend of the run's task classes.
+/// Returns a legend of the run's first eight task classes. Later classes repeat their symbols.
 pub fn class_legend(frame: &Frame, lang: Lang) -> Legend {
     let entry = |class: &ClassView| (Symbol::Class(class.id.0), frame.class_name(lang, class.id));
     frame.view.classes.iter().take(8).map(entry).collect()
@@ -120,7 +120,7 @@ const ROW_HEIGHT: f64 = 20.0;
 const FONT_SIZE: f64 = 12.0;
 
 /// Draws a legend within `width` and returns its height.
-pub fn legend(
+/*>>draw_legend*/ pub fn legend(
     svg: &mut SvgBuilder,
     legend: &Legend,
     [left, top]: [f64; 2],
@@ -147,7 +147,7 @@ pub fn legend(
     if legend.is_empty() { 0.0 } else { y + ROW_HEIGHT }
 }
 
-fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Colour) {
+/*>>draw_symbol*/ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Colour) {
     let cell = [x - 7.0, y - 6.0, 14.0, 12.0];
     match *symbol {
         Symbol::Class(class) => chip(svg, class, [x, y], 10.0, Style::fill),
@@ -206,7 +206,7 @@ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Col
 }
 
 /// Draws a container of `service`, with its top left corner at the given point.
-pub fn container(svg: &mut SvgBuilder, status: ContainerStatus, service: u16, [x, y]: [f64; 2]) {
+/*>>draw_container*/ pub fn container(svg: &mut SvgBuilder, status: ContainerStatus, service: u16, [x, y]: [f64; 2]) {
     let colour = Colour::class(service);
     let style = match container_class(status) {
         "ready" | "completed" => Style::fill(colour),
@@ -219,7 +219,7 @@ pub fn container(svg: &mut SvgBuilder, status: ContainerStatus, service: u16, [x
 }
 
 /// Draws a cross, the symbol for a loss or a failure.
-pub fn cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
+/*>>draw_cross*/ pub fn cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
     let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg::number);
     svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(Colour::Bad, width));
 }

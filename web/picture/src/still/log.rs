@@ -17,7 +17,7 @@ const COLUMN_WIDTH: f64 = 34.0;
 const ROW_HEIGHT: f64 = 30.0;
 
 /// Draws the table and returns its height.
-pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+/*>>draw*/ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let nodes = &frame.view.control;
     if nodes.is_empty() {
         svg.text(MARGIN, TOP, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoLog));
@@ -55,7 +55,8 @@ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
             ];
             let drawn = cell(svg, vocabulary, node, index, rect, &mut legend);
             if peer_progress.is_some_and(|peer| peer.match_index.0 == index) {
-                let [x, y] = [rect[0] + rect[2] - 2.0, rect[1] + 2.0];
+                let [left, top, cell_width, _] = rect;
+let [x, y] = [left + cell_width - 2.0, top + 2.0];
                 svg.circle(x, y, 4.6, Style::fill(Colour::Panel));
                 svg.circle(x, y, 3.2, Style::fill(Colour::Text));
                 add_to_legend(&mut legend, lang, Symbol::Glyph("●"), Text::FigureMatch);
@@ -72,7 +73,7 @@ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
         + legend::legend(svg, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
-fn name(
+/*>>draw_node_name*/ fn name(
     svg: &mut SvgBuilder,
     vocabulary: Vocabulary,
     node: &ControlView,
@@ -101,7 +102,7 @@ fn name(
 }
 
 /// Draws the cell for one log index of `node`. Returns false if the cell is empty.
-fn cell(
+/*>>draw_cell*/ fn cell(
     svg: &mut SvgBuilder,
     vocabulary: Vocabulary,
     node: &ControlView,
@@ -153,7 +154,7 @@ fn cell(
     true
 }
 
-fn arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
+/*>>draw_next_index_arrow*/ fn arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
     let data = "M0 6V-6M-4 -2L0 -6L4 -2";
     svg.transformed(x + width / 2.0, y + height / 2.0, 1.0, |svg| {
         svg.path(data, Style::line(Colour::Soft, 1.6))

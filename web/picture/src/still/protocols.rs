@@ -13,10 +13,10 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 const MARGIN: f64 = 24.0;
 const LINE_HEIGHT: f64 = 16.0;
 /// The width and height in which a ring and its node names are drawn before scaling.
-const BOX: [f64; 2] = [370.0, 290.0];
+/*>>RING_BOX_SIZE*/ const BOX: [f64; 2] = [370.0, 290.0];
 
 /// Draws a column for each protocol that `run` compares, and returns the total height.
-pub fn protocols(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
+/*>>draw*/ pub fn protocols(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
     let lanes = &run.protocol_frames;
     let label_width = (width * 0.18).min(220.0);
     let column_width = (width - 2.0 * MARGIN - label_width) / lanes.len() as f64;
@@ -94,7 +94,7 @@ fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
         .chain(protocols::cost_rows(lanes, lang))
 }
 
-fn text(cell: &Cell) -> String {
+/*>>cell_text*/ fn text(cell: &Cell) -> String {
     match cell.note.as_str() {
         "" => cell.text.clone(),
         note => format!("{} · {note}", cell.text),
@@ -102,14 +102,14 @@ fn text(cell: &Cell) -> String {
 }
 
 /// Draws wrapped text below a point and returns its height.
-fn block(svg: &mut SvgBuilder, [x, y]: [f64; 2], width: f64, style: TextStyle, text: &str) -> f64 {
+/*>>draw_wrapped_text*/ fn block(svg: &mut SvgBuilder, [x, y]: [f64; 2], width: f64, style: TextStyle, text: &str) -> f64 {
     wrap(text, 12.0, width - 12.0, 8).iter().fold(0.0, |height, line| {
         svg.text(x, y + height + LINE_HEIGHT, style, line);
         height + LINE_HEIGHT
     })
 }
 
-fn control_plane(svg: &mut SvgBuilder, lane: &Frame, lang: Lang) {
+/*>>draw_control_plane*/ fn control_plane(svg: &mut SvgBuilder, lane: &Frame, lang: Lang) {
     let area = Rect { x: 60.0, y: 30.0, width: 250.0, height: 250.0 };
     ring::mesh(svg, lane, lang, area, &mut Vec::new());
     ring::glyphs(svg, lane, lang, area, &mut Vec::new());

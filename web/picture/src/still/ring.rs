@@ -32,12 +32,12 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
 }
 
 /// Converts a position in percent of `area` to pixels.
-fn point(area: Rect, [x, y]: [f64; 2]) -> [f64; 2] {
+/*>>percent_to_pixels*/ fn point(area: Rect, [x, y]: [f64; 2]) -> [f64; 2] {
     [area.x + area.width * x / 100.0, area.y + area.height * y / 100.0]
 }
 
 /// Draws the links between nodes, the partition lines, and the label in the centre.
-pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
+/*>>draw_links_and_centre*/ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
     let view = &frame.view;
     let nodes = &frame.view.control;
     let count = nodes.len();
@@ -89,7 +89,7 @@ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
         add_to_legend(legend, lang, Symbol::Cut, Text::FigureCut);
     }
     let Some([term, status, committed]) = centre_label(frame, lang) else { return };
-    // A small ring has no space for the second line.
+    // A small ring has no space for the line with the number of committed entries.
     let lines = [(&status, 6.0), (&committed, 24.0)];
     for (line, dy) in &lines[..if area.width < 260.0 { 1 } else { 2 }] {
         let width = width_of(line, 12.0);
@@ -102,7 +102,7 @@ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
 }
 
 /// Draws an arrowhead that points at `angle`, in degrees.
-pub fn arrowhead(svg: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colour: Colour) {
+/*>>draw_arrowhead*/ pub fn arrowhead(svg: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colour: Colour) {
     let (sin, cos) = libm::sincos(angle * TAU / 360.0);
     let rotated = |along: f64, across: f64| {
         format!(
@@ -119,7 +119,7 @@ pub fn arrowhead(svg: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, 
 }
 
 /// Draws the icons of all nodes, with their names.
-pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
+/*>>draw_nodes*/ pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
     let nodes = &frame.view.control;
     let count = nodes.len();
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
@@ -156,7 +156,7 @@ pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legen
 }
 
 /// Draws a node's icon in a box of 80 by 80.
-fn glyph(
+/*>>draw_node_icon*/ fn glyph(
     svg: &mut SvgBuilder,
     frame: &Frame,
     node: &ControlView,
@@ -245,7 +245,7 @@ fn glyph(
 }
 
 /// Draws the `remaining` fraction of an election timer or lease as an arc, clockwise from the top.
-fn arc(svg: &mut SvgBuilder, remaining: f64, colour: Colour) {
+/*>>draw_timer_arc*/ fn arc(svg: &mut SvgBuilder, remaining: f64, colour: Colour) {
     let style = Style::line(colour, 4.0);
     if remaining > 0.999 {
         svg.circle(40.0, 40.0, 36.0, style);
@@ -257,7 +257,7 @@ fn arc(svg: &mut SvgBuilder, remaining: f64, colour: Colour) {
 }
 
 /// Draws a node's name outside the ring, with its role or its fault.
-fn name(svg: &mut SvgBuilder, lang: Lang, model: &ControlNodeModel, side: &str, rect: Rect) {
+/*>>draw_node_name*/ fn name(svg: &mut SvgBuilder, lang: Lang, model: &ControlNodeModel, side: &str, rect: Rect) {
     let (_, condition) = model.health_label();
     let status = condition.map_or(model.role_label, |text| lang.translate(text));
     let status_style = match model.health {
@@ -283,7 +283,7 @@ fn name(svg: &mut SvgBuilder, lang: Lang, model: &ControlNodeModel, side: &str, 
 }
 
 /// Draws an unreplicated control plane as a single disc.
-pub fn disc(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
+/*>>draw_unreplicated*/ pub fn disc(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
     let middle = rect.middle();
     let (count, label) = ring::ledger_count(&frame.view);
     svg.circle(

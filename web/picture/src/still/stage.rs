@@ -28,6 +28,8 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 const MARGIN: f64 = 24.0;
 /// The width of the column of clients and gateway.
 const SOURCES_WIDTH: f64 = 150.0;
+/// The maximum number of task classes whose clients are drawn.
+const CLIENTS_MAX: usize = 8;
 const COLUMN_GAP: f64 = 28.0;
 /// The y at which the columns begin, below their headings.
 const TOP: f64 = 46.0;
@@ -35,10 +37,10 @@ const TOP: f64 = 46.0;
 /// below it, as on a phone.
 const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
 /// The height of the workers' heading when they are below the control plane.
-const HEADING: f64 = 40.0;
+/*>>HEADING_HEIGHT*/ const HEADING: f64 = 40.0;
 
 /// The grid of worker cards: the number of columns, and each card's size and capacity.
-struct Cards {
+/*>>CardGrid*/ struct Cards {
     columns: usize,
     width: f64,
     height: f64,
@@ -46,7 +48,7 @@ struct Cards {
 }
 
 /// Draws the stage and returns its height.
-pub fn stage(
+/*>>draw_stage*/ pub fn stage(
     svg: &mut SvgBuilder,
     frame: &Frame,
     lang: Lang,
@@ -105,8 +107,7 @@ pub fn stage(
         )
 }
 
-/// Returns the ring's bounding box, in which the `hub` rectangle is inset by about a seventh on
-/// each side.
+/// Returns the ring's bounding box, in which the control plane's rectangle is inset by 14 % on each side.
 fn ring_area(layout: &StageLayout) -> Rect {
     let side = layout.hub.width / 0.72;
     Rect { x: layout.hub.x - side * 0.14, y: layout.hub.y - side * 0.14, width: side, height: side }
@@ -160,7 +161,7 @@ fn lay_out(
         _ => rows * (sizes.height + GAP) - GAP,
     };
     let queue_height = if view.binding == Binding::Late { 70.0 } else { 0.0 };
-    let sources_height = view.classes.len().min(8) as f64 * 26.0 + 130.0;
+    let sources_height = view.classes.len().min(CLIENTS_MAX) as f64 * 26.0 + 130.0;
     let adjacent_height = if is_stacked { 0.0 } else { grid_height };
     let body_height = (ring_height + queue_height).max(adjacent_height).max(if control_only {
         0.0
@@ -213,11 +214,11 @@ fn lay_out(
     if !has_arrivals {
         return (layout, bottom);
     }
-    let clients = view.classes.len().min(8) as f64;
+    let clients = view.classes.len().min(CLIENTS_MAX) as f64;
     let gateway_y =
         (TOP + (body_height * 0.5).max(clients * 26.0 + 20.0)).min(TOP + body_height - 90.0);
     let pitch = ((gateway_y - TOP - 12.0) / clients.max(1.0)).min(44.0);
-    for (index, class) in view.classes.iter().take(8).enumerate() {
+    for (index, class) in view.classes.iter().take(CLIENTS_MAX).enumerate() {
         let y = TOP + index as f64 * pitch + (pitch - 20.0) / 2.0;
         layout.rects.insert(
             Site::Client(class.id),
@@ -231,7 +232,7 @@ fn lay_out(
     (layout, bottom)
 }
 
-fn sizes(count: usize, width: f64, target_height: f64, view: &View, is_stacked: bool) -> Cards {
+/*>>card_grid*/ fn sizes(count: usize, width: f64, target_height: f64, view: &View, is_stacked: bool) -> Cards {
     let mut space = if count < FEW_WORKERS { CardSpace::LARGE } else { CardSpace::SMALL };
     if view.binding == Binding::Late {
         space.slots = 0;
@@ -260,7 +261,7 @@ fn sizes(count: usize, width: f64, target_height: f64, view: &View, is_stacked: 
     Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height, space }
 }
 
-fn headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) {
+/*>>draw_headings*/ fn headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) {
     let style = TextStyle::new(12.0, Colour::Soft).bold().middle();
     if layout.rects.contains_key(&Site::Gateway) {
         svg.text(MARGIN + SOURCES_WIDTH / 2.0, 28.0, style, lang.translate(Text::Arrivals));
@@ -283,9 +284,9 @@ fn headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) 
 }
 
 /// Draws the clients, and the gateway with the current policies.
-fn sources(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout) {
+/*>>draw_clients_and_gateway*/ fn sources(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout) {
     let view = &frame.view;
-    for class in view.classes.iter().take(8) {
+    for class in view.classes.iter().take(CLIENTS_MAX) {
         let Some(rect) = layout.rects.get(&Site::Client(class.id)) else { continue };
         svg.rect([rect.x, rect.y, rect.width, rect.height], 0.0, Style::fill(Colour::Stage));
         chip(svg, class.id.0, [rect.x + 10.0, rect.y + 10.0], 12.0, Style::fill);
@@ -326,7 +327,7 @@ fn sources(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout
     }
 }
 
-fn cards(
+/*>>draw_worker_cards*/ fn cards(
     svg: &mut SvgBuilder,
     frame: &Frame,
     lang: Lang,
@@ -358,7 +359,7 @@ fn cards(
 }
 
 /// Draws the workers as a heat map, for clusters that are too large for cards.
-fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
+/*>>draw_heat_map*/ fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
     use crate::layout::map::Heat;
     let grid = layout.grid;
     let regions =
@@ -391,7 +392,7 @@ fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
 }
 
 /// Draws the central queue, which is used when tasks are bound to nodes late.
-fn central_queue(
+/*>>draw_central_queue*/ fn central_queue(
     svg: &mut SvgBuilder,
     frame: &Frame,
     lang: Lang,
@@ -435,7 +436,7 @@ fn central_queue(
 }
 
 /// Draws a message at its current position, with an arrow for its direction.
-pub fn message_in_flight(
+/*>>draw_message_in_flight*/ pub fn message_in_flight(
     svg: &mut SvgBuilder,
     view: &View,
     layout: &StageLayout,

@@ -59,8 +59,8 @@ fn event_rank(event: &EventKind) -> Option<usize> {
 const RANK_COUNT: usize = 15;
 /// The rank of the first leader election. Later elections, which change the leader, have the next
 /// rank.
-const LEADER: usize = 2;
-const COMPLETION: usize = 6;
+/*>>FIRST_ELECTION_RANK*/ const LEADER: usize = 2;
+/*>>COMPLETION_RANK*/ const COMPLETION: usize = 6;
 /// The first rank whose events are so common that a second one adds nothing.
 const FIRST_ROUTINE_RANK: usize = 13;
 
@@ -106,7 +106,7 @@ pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
 }
 
 /// Draws the panels and returns their total height. Leaves `player` at the last panel's event.
-pub fn storyboard(
+/*>>draw*/ pub fn storyboard(
     svg: &mut SvgBuilder,
     player: &mut Player,
     lang: Lang,
@@ -136,7 +136,7 @@ pub fn storyboard(
     let mut top = MARGIN;
     for (row, panels) in panels.chunks(columns).enumerate() {
         // All panels of a row are as tall as the tallest.
-        let height = panels.iter().map(|panel| panel.2).fold(0.0, f64::max);
+        let height = panels.iter().map(|(.., height)| *height).fold(0.0, f64::max);
         for (column, (frame, caption_lines, _)) in panels.iter().enumerate() {
             let x = MARGIN + column as f64 * (panel_width + GAP);
             svg.rect(

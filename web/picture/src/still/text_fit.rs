@@ -3,7 +3,7 @@
 use switchyard_diagram::svg::Font;
 
 /// Returns the width of `text` at font `size`, assuming a wide typeface.
-pub fn width_of(text: &str, size: f64) -> f64 {
+/*>>plain_text_width*/ pub fn width_of(text: &str, size: f64) -> f64 {
     Font::plain(size).width(text)
 }
 

@@ -70,7 +70,7 @@ pub fn transcript(
 }
 
 /// Describes each control node: its term, and its role or that it has crashed.
-fn control(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_control_nodes*/ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = frame.view.control.iter();
     nodes
         .map(|node| {
@@ -89,7 +89,7 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
         .collect()
 }
 
-fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_workers*/ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
     let workers = frame.view.workers.iter().filter(|worker| worker.health != Health::Removed);
     workers
         .take(ITEMS_MAX)
@@ -105,7 +105,7 @@ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Describes the messages in flight, using the events that sent them.
-fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_messages*/ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let sent = frame.view.messages.iter().filter_map(|message| session.trace().get(message.id));
     sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)).collect()
@@ -113,7 +113,7 @@ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
 
 /// Describes the latest events, except the sending and delivery of messages, which the diagram
 /// shows as lines.
-fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_latest_events*/ fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let is_message = |kind: &EventKind| {
         matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. })
@@ -131,7 +131,7 @@ fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     sentences
 }
 
-fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_bars*/ fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let (_, shown) = visible_spans(frame, session.spans());
     let describe = |span: &&switchyard::view::Span| {
@@ -146,7 +146,7 @@ fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Describes the last index and the commit index of each log.
-fn logs(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_logs*/ fn logs(frame: &Frame, lang: Lang) -> Vec<String> {
     let describe = |node: &switchyard::view::ControlView| {
         let [last, committed] =
             [node.replica.last_index.0, node.replica.commit_index.0].map(|index| index.to_string());

@@ -63,8 +63,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     area.height
 }
 
-/// Draws only the chart of load and replicas over time.
-fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/// Draws only the history: the chart of containers or nodes over time, or the container lifetimes if nothing is autoscaled.
+/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     draw_history(svg, canvas, &Model::new(canvas.frame, &session, canvas.lang), canvas.area);
     canvas.area.height

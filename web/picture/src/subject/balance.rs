@@ -71,7 +71,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 /// Draws only the balancer and the workers' queues.
-fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let recent = RecentPicks::from_frame(canvas.frame);
     let (source, rest) = header::draw(svg, canvas, &recent, canvas.area);
     columns::draw(svg, canvas, &recent, rest, Some(source));

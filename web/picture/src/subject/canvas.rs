@@ -98,7 +98,7 @@ impl ClickAction {
 }
 
 /// Wraps the output of `draw` in a clickable group with an accessible `label`.
-pub(super) fn button(
+/*>>clickable_group*/ pub(super) fn button(
     svg: &mut SvgBuilder,
     action: ClickAction,
     label: &str,

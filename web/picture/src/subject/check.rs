@@ -27,7 +27,7 @@ const ELEMENTS_MAX: usize = 1_500;
 
 /// The parsed contents of a rendered picture.
 #[derive(Debug, Default, PartialEq)]
-pub struct Drawn {
+/*>>RenderedPicture*/ pub struct Drawn {
     /// The key and the position of each keyed group ("item").
     pub items: Vec<(String, (f64, f64))>,
     /// Each text with its area, and the key of the item that it is in.
@@ -147,7 +147,7 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
 
 /// Asserts that the picture is legible at every size and has valid texts and a valid knob, for all
 /// built-in scenarios of `subject` and for `others`.
-pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
+/*>>assert_picture_invariants*/ pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
     let keys =
         keys.filter(|key| PictureKind::from_scenario(&builtin::scenario(key).unwrap()) == subject);

@@ -56,7 +56,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 /// Draws only the nodes, without metrics or charts.
-fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if canvas.frame.view.metrics.availability().is_some() {
         units::draw(svg, canvas, canvas.area);
     } else if let Some(model) = DetectorModel::from_frame(canvas.frame) {
@@ -65,7 +65,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
+/*>>draw_detection*/ fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
     let time =
         if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
@@ -105,7 +105,7 @@ fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     }
 }
 
-fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
+/*>>draw_redundancy*/ fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
     let share = |share: f64| format!("{} %", format_decimal(share * 100.0, 3));
     let metrics = [
         (Text::DetectorAvailable, share(counts.measured), Colour::Text),
@@ -177,7 +177,7 @@ fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str) -> Area {
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(redundancy) = scenario.redundancy else {
         let policy = scenario.policies.detector.as_ref()?;
-        let (_, key, presets) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
+        let (_, key, presets) = KEY_PARAMS.iter().find(|(detector, ..)| *detector == policy.key())?;
         return parameter_knob(lang, "detect", policy, key, presets);
     };
     let needed = f64::from(redundancy.needed);

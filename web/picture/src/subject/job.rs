@@ -45,12 +45,12 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 /// Draws only the structure of the job.
-fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     draw_parts(svg, &Model::new(canvas.frame, canvas.lang), canvas.area);
     canvas.area.height
 }
 
-fn draw_parts(svg: &mut SvgBuilder, model: &Model, area: Area) {
+/*>>draw_structure*/ fn draw_parts(svg: &mut SvgBuilder, model: &Model, area: Area) {
     match &model.shape {
         Shape::Graph(vertices) => graph::draw(svg, model, vertices, area),
         Shape::Stages(batch) => stages::draw(svg, model, batch, area),

@@ -27,7 +27,7 @@ pub struct Knob {
 
 /// A value of a knob.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Choice {
+/*>>KnobChoice*/ pub struct Choice {
     /// The value as it is shown, with its unit.
     pub label: String,
     /// The paths and values to set, as for `--set`. Empty for the scenario's current value.
@@ -121,7 +121,7 @@ impl Knob {
 }
 
 /// Returns round values strictly between `low` and `high`.
-fn between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
+/*>>round_values_between*/ fn between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
     let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if integers_only {
         1.0
     } else {

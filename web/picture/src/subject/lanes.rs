@@ -88,7 +88,7 @@ impl RecentBars {
 }
 
 /// Draws time labels in the 20 pixels below `y`: first `now`, then those of `times` that fit.
-pub fn time_labels(
+/*>>draw_time_labels*/ pub fn time_labels(
     svg: &mut SvgBuilder,
     scale: Scale,
     y: f64,
@@ -115,7 +115,7 @@ pub fn time_labels(
 }
 
 /// Returns round tick times for an axis, with their labels.
-pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
+/*>>axis_ticks*/ pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
     let (from, to) = scale.span;
     let mut times = ticks::time_ticks(from, to, (scale.area.width / 70.0).max(2.0) as u64);
     if to.0 < SECONDS_MAX {
@@ -141,7 +141,7 @@ pub fn seconds_label(value: f64) -> String {
 
 /// Draws a metric in one line of 18 pixels, for areas too small for
 /// [`crate::parts::headline_metric`].
-pub fn metric_line(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
+/*>>draw_metric_line*/ pub fn metric_line(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
     let style = TextStyle::new(17.0, colour).bold();
     label(
         svg,

@@ -19,7 +19,7 @@ type Metric = (Text, String);
 
 /// The metrics of a finished run, the most relevant first.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Outcome {
+/*>>FinalMetrics*/ pub struct Outcome {
     metrics: Vec<Metric>,
     work: Work,
     /// Whether the outage was still going on when the run ended. Two such outages cannot be
@@ -29,7 +29,7 @@ pub struct Outcome {
 
 /// A metric in which two outcomes differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+/*>>MetricChange*/ pub struct Change {
     /// The metric's label.
     pub label: Text,
     /// The formatted values in the current run and in the earlier run, in that order.
@@ -61,8 +61,7 @@ impl Outcome {
         self.metrics.iter().filter(move |(label, _)| !(both_outages_open && *label == Text::Outage))
     }
 
-    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one
-    /// run completed markedly less, the unfinished work is listed before them.
+    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one run completed markedly less, the unfinished work is listed first, unless the first difference is in a metric that counts losses.
     pub fn differences(&self, earlier: &Self) -> Vec<Change> {
         let to_change = |(label, value): &Metric| {
             let before = earlier.value(*label).filter(|before| before != value)?;
@@ -81,7 +80,7 @@ impl Outcome {
 
     /// Returns a headline and a second line that compare this run with `earlier`. `setting` and
     /// `earlier_setting` are the names of the two runs.
-    pub fn sentences(
+    /*>>comparison_sentences*/ pub fn sentences(
         &self,
         earlier: &Self,
         lang: Lang,

@@ -104,7 +104,7 @@ pub struct Interval {
 
 /// The state of a lane's node during an [`Interval`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum LaneState {
+/*>>NodeActivity*/ pub enum LaneState {
     /// A control node's term and role.
     Role(u64, Role),
     /// The node was down.
@@ -115,9 +115,9 @@ pub enum LaneState {
 
 /// Returns the sender's term at the time that the message `line` was sent. Messages between control
 /// nodes are coloured by this term.
-pub fn term_of(intervals: &[Interval], line: &Line) -> Option<u64> {
-    let row = line.rows.0;
-    let sent = line.times.0;
+/*>>sender_term*/ pub fn term_of(intervals: &[Interval], line: &Line) -> Option<u64> {
+    let (row, _) = line.rows;
+    let (sent, _) = line.times;
     intervals.iter().find_map(|interval| match interval.state {
         LaneState::Role(term, _)
             if interval.row == row && interval.from <= sent && sent <= interval.to =>

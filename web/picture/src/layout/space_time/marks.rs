@@ -14,7 +14,7 @@ const LOOK_BACK: u64 = 600;
 
 /// A message, drawn as a slanted line.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Line {
+/*>>MessageLine*/ pub struct Line {
     /// The event that sent the message.
     pub sent: Seq,
     /// The event that delivered or dropped the message, if known.
@@ -33,7 +33,7 @@ pub struct Line {
 
 /// The visual emphasis of an event on a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Weight {
+/*>>EventEmphasis*/ pub enum Weight {
     /// A message endpoint or a minor step.
     Light,
     /// An ordinary decision or action.
@@ -48,7 +48,7 @@ pub enum Weight {
 
 /// An event on a lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Dot {
+/*>>EventDot*/ pub struct Dot {
     /// The event's sequence number.
     pub seq: Seq,
     /// The event's time.
@@ -56,14 +56,14 @@ pub struct Dot {
     /// The index of the event's lane.
     pub row: usize,
     /// The event's visual emphasis.
-    pub weight: Weight,
+    /*>>emphasis*/ pub weight: Weight,
     /// The task that the event concerns.
     pub task: Option<TaskId>,
 }
 
 /// All messages and events of one diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Marks {
+/*>>DiagramContents*/ pub struct Marks {
     /// The messages.
     pub lines: Vec<Line>,
     /// The events.
@@ -76,7 +76,7 @@ pub struct Marks {
 
 impl Marks {
     /// Collects the messages and events of `trace` that fall in `window`.
-    pub fn read(trace: &Trace, window: &Window, rows: &Rows) -> Self {
+    /*>>from_trace*/ pub fn read(trace: &Trace, window: &Window, rows: &Rows) -> Self {
         let end = trace.first_at(window.to() + switchyard::clock::Duration(1));
         let begin = trace.first_at(window.from);
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
@@ -99,12 +99,12 @@ impl Marks {
                 marks
                     .lines
                     .extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
-            } else if let Some(weight) = weight(&event.kind) {
+            } else if let Some(emphasis) = weight(&event.kind) {
                 marks.dots.push(Dot {
                     seq: event.seq,
                     at: event.at,
                     row,
-                    weight,
+                    weight: emphasis,
                     task: event.kind.task(),
                 });
             }
@@ -141,7 +141,7 @@ fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
 }
 
 /// Returns the emphasis of an event, or `None` for message events, which are drawn as lines.
-fn weight(kind: &EventKind) -> Option<Weight> {
+/*>>emphasis_of*/ fn weight(kind: &EventKind) -> Option<Weight> {
     Some(match kind {
         EventKind::MessageSent { .. }
         | EventKind::MessageDelivered { .. }

@@ -8,7 +8,7 @@ use switchyard::trace::{Site, Trace};
 use switchyard::view::Health;
 
 /// The available window lengths (zoom levels), in microseconds.
-pub const SPANS: [u64; 16] = [
+/*>>WINDOW_LENGTHS_US*/ pub const SPANS: [u64; 16] = [
     20_000,
     50_000,
     100_000,
@@ -72,7 +72,7 @@ impl Window {
 
 /// Returns the index in [`SPANS`] of a window length that shows a readable number of the events in
 /// `trace`.
-pub fn best_span_index(trace: &Trace) -> usize {
+/*>>default_zoom_index*/ pub fn best_span_index(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
     let Some((first, last)) = times.filter(|_| trace.len() > SHORT_TRACE_EVENTS) else {
         return DEFAULT_SPAN_INDEX;
@@ -88,7 +88,7 @@ pub fn best_span_index(trace: &Trace) -> usize {
 
 /// The participant that a lane represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Owner {
+/*>>Participant*/ pub enum Owner {
     /// All clients together.
     Clients,
     /// The gateway, through which tasks enter the cluster.
@@ -101,9 +101,9 @@ pub enum Owner {
 
 /// The lanes, from top to bottom.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Rows {
+/*>>ParticipantRows*/ pub struct Rows {
     /// The participant of each lane.
-    pub owners: Vec<Owner>,
+    /*>>participants*/ pub owners: Vec<Owner>,
     indices: BTreeMap<Site, usize>,
 }
 
@@ -148,7 +148,7 @@ impl Rows {
     }
 
     /// Returns the height of one lane, given `height` pixels for all lanes.
-    pub fn height(&self, height: f64) -> f64 {
+    /*>>row_height*/ pub fn height(&self, height: f64) -> f64 {
         const HEIGHT_MIN: f64 = 12.0;
         const HEIGHT_MAX: f64 = 34.0;
         (height / self.owners.len().max(1) as f64).clamp(HEIGHT_MIN, HEIGHT_MAX)

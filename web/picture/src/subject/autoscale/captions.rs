@@ -95,7 +95,7 @@ fn ordered_nodes_text(model: &Model) -> String {
     )
 }
 
-fn result(model: &Model) -> StageCaption {
+/*>>final_caption*/ fn result(model: &Model) -> StageCaption {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
     let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
@@ -140,7 +140,7 @@ fn result(model: &Model) -> StageCaption {
     StageCaption { text: summary, detail: detail.unwrap_or_else(|| steady_text(model)) }
 }
 
-fn no_leader(model: &Model) -> Option<StageCaption> {
+/*>>no_leader_caption*/ fn no_leader(model: &Model) -> Option<StageCaption> {
     let is_leaderless = !model.frame.view.control.is_empty() && model.frame.leader().is_none();
     is_leaderless.then(|| StageCaption {
         text: model.lang.translate(Text::AutoscaleNoLeader).to_owned(),
@@ -160,8 +160,7 @@ fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     Some(StageCaption { text: summary, detail: ordered_nodes_text(model) })
 }
 
-/// Returns a caption about a spot node with a termination notice, or else about the latest node
-/// that was ordered, added or removed.
+/// Returns a caption about a spot node with a termination notice, or else about the latest node that was recently added, retired, removed or ordered as a replacement.
 fn node_event_caption(model: &Model) -> Option<StageCaption> {
     let frame = model.frame;
     let trace = model.frame.trace();
@@ -283,8 +282,8 @@ fn scaling_caption(model: &Model) -> Option<StageCaption> {
         std::cmp::Ordering::Less => Text::AutoscaleDown,
         std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
     };
-    let [value, target] =
-        [decision.measured().1, spec.target].map(|amount| scaler.format_metric(lang, amount));
+    let (_, measured_value) = decision.measured();
+let [value, target] = [measured_value, spec.target].map(|amount| scaler.format_metric(lang, amount));
     let mut detail = fill_text(
         model,
         Text::AutoscaleMeasured,

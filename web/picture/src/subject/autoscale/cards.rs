@@ -191,7 +191,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let load = model.world.scaling_loads(0).last();
     let load = Card::new(
         &title(0, Text::AutoscaleLoad),
-        load.map_or(UNKNOWN.to_owned(), |it| format_decimal(it.1, 1)),
+        load.map_or(UNKNOWN.to_owned(), |(_, load)| format_decimal(*load, 1)),
         Colour::Class1,
     );
     let note = lang
@@ -218,7 +218,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     draw_return(svg, model, scaler, [cells[last].middle().0, cells[last - 2].middle().0], below);
 }
 
-fn change(lang: Lang, decision: ScalingTurn) -> String {
+/*>>replica_change_text*/ fn change(lang: Lang, decision: ScalingTurn) -> String {
     let (from, to) = decision.replicas();
     lang.fill(
         if from == to { Text::AutoscaleNoChange } else { Text::AutoscaleChange },
@@ -227,7 +227,7 @@ fn change(lang: Lang, decision: ScalingTurn) -> String {
 }
 
 /// Returns the reason why the autoscaler deviated from the metric's recommendation, if it did.
-pub fn reason(lang: Lang, scaler: Scaler, decision: ScalingTurn) -> Option<String> {
+/*>>deviation_reason*/ pub fn reason(lang: Lang, scaler: Scaler, decision: ScalingTurn) -> Option<String> {
     let (recommended, basis) = decision.recommended();
     let spec = scaler.spec;
     Some(match (decision.limit(), basis) {
@@ -244,7 +244,7 @@ pub fn reason(lang: Lang, scaler: Scaler, decision: ScalingTurn) -> Option<Strin
 
 /// Draws the arrow back from the last step, with a dot that arrives when the next measurement is
 /// due.
-fn draw_return(
+/*>>draw_return_arrow*/ fn draw_return(
     svg: &mut SvgBuilder,
     model: &Model,
     scaler: Scaler,
@@ -304,7 +304,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
         3.0 * target
     };
     let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
-    let value = scaler.decision.map_or(0.0, |decision| decision.measured().1);
+    let value = scaler.decision.map(|decision| decision.measured()).map_or(0.0, |(_, value)| value);
     let bar_width = |it: f64| gauge.width * (it / top).min(1.0);
     svg.rect(gauge, 3.0, Style::fill(Colour::Line));
     svg.rect(Area { width: bar_width(value), ..gauge }, 3.0, Style::fill(Colour::Bad));
@@ -328,15 +328,15 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
 }
 
 /// Returns the result of the scaling formula, and a text on how it becomes a replica count.
-fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
+/*>>formula_result*/ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
     let Some(decision) = scaler.decision else {
         return (
             UNKNOWN.to_owned(),
             lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]),
         );
     };
-    let count = decision.measured().0;
-    let ratio = decision.measured().1 / scaler.spec.target;
+    let (count, value) = decision.measured();
+let ratio = value / scaler.spec.target;
     let product = f64::from(count) * ratio;
     let text = if count > 0 && product.ceil() as u32 == decision.by_metric() {
         Text::AutoscaleRoundUp
@@ -391,7 +391,7 @@ fn draw_formula(
             .filter(|(_, basis)| *basis == ScaleBasis::Metric);
         let text = format!(
             "replicas(metrics) → {}",
-            recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string())
+            recommended.map_or(UNKNOWN.to_owned(), |(replicas, _)| replicas.to_string())
         );
         let style = TextStyle::new(18.0, Colour::Text).bold().middle();
         let at = (inner.middle().0, inner.y + 0.65 * inner.height);
@@ -403,7 +403,7 @@ fn draw_formula(
     let (value, colour) = metric_label(lang, scaler);
     let (result, conclusion) = outcome(lang, scaler);
     let count =
-        scaler.decision.map_or(UNKNOWN.to_owned(), |decision| decision.measured().0.to_string());
+        scaler.decision.map(|decision| decision.measured()).map_or(UNKNOWN.to_owned(), |(count, _)| count.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),

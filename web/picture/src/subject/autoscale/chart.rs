@@ -69,9 +69,9 @@ pub fn draw(
     scale.draw_rule(svg, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
-/// Returns the points of trend line `line`, followed by its current value `now`.
-fn sampled(model: &Model, elastic: &ElasticView, line: usize, now: f64) -> Points {
-    samples(elastic, line).chain([(model.frame.view.now, now)]).collect()
+/// Returns the points of trend line `line`, followed by its `current_value`.
+/*>>samples_until_now*/ fn sampled(model: &Model, elastic: &ElasticView, line: usize, current_value: f64) -> Points {
+    samples(elastic, line).chain([(model.frame.view.now, current_value)]).collect()
 }
 
 fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f64)> {
@@ -81,7 +81,7 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
 
 /// Returns the lines for the desired and ready containers. They are summed over all autoscaled
 /// services, so the load is included only if there is exactly one.
-fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
+/*>>container_lines*/ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled = || {
         model.frame.view.services.iter().filter(|service| {
             elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name)
@@ -107,11 +107,15 @@ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)
 
 /// Returns the lines for the number of nodes and their hourly price, which is the slope of the
 /// total cost.
-fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
+/*>>node_lines*/ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let bill = sampled(model, elastic, BILL, 0.0);
     let hours = elastic.trend.width.as_secs_f64() / 3_600.0;
     let slopes =
-        bill[..bill.len() - 1].windows(2).map(|pair| (pair[0].0, (pair[1].1 - pair[0].1) / hours));
+        bill[..bill.len() - 1].windows(2).map(|pair| {
+let (at, cost) = pair[0];
+let (_, next_cost) = pair[1];
+(at, (next_cost - cost) / hours)
+});
     let price = slopes
         .chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())])
         .collect();

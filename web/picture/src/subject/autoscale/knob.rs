@@ -48,7 +48,8 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             .any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
     };
     let (index, spec) = services.find(|(_, spec)| is_updated(&spec.name))?;
-    let current = spec.update.bounds(spec.replicas).0.into();
+    let (max_surge, _) = spec.update.bounds(spec.replicas);
+let current = max_surge.into();
     Some(Knob::numeric(
         lang.translate(Text::AutoscaleKnobSurge),
         current,

@@ -14,7 +14,7 @@ use switchyard::view::{
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
-pub struct Model<'a> {
+/*>>AutoscaleModel*/ pub struct Model<'a> {
     pub frame: &'a Frame,
     pub scenario: &'a Scenario,
     pub world: &'a World,
@@ -79,7 +79,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the end of the time axis, which grows in a few steps.
-    pub fn horizon(&self) -> Time {
+    /*>>axis_end*/ pub fn horizon(&self) -> Time {
         let view = &self.frame.view;
         let min_end = Time((view.until.0 / 4).min(300 * SECOND));
         ticks::timeline_end(view.now.max(min_end)).min(view.until)
@@ -117,11 +117,11 @@ impl Scaler<'_> {
 }
 
 /// Returns the colour for one version of a service.
-pub fn colour(service: ServiceId, version: u16) -> Colour {
+/*>>service_version_colour*/ pub fn colour(service: ServiceId, version: u16) -> Colour {
     Colour::class(service.0.wrapping_mul(3).wrapping_add(version))
 }
 
-/// Formats a delay, using seconds up to ten minutes because a doubling is easier to see in seconds.
+/// Formats a delay. From one to ten minutes it uses seconds, in which a doubling is easier to see.
 pub fn format_delay(span: Duration) -> String {
     if (60 * SECOND..=600 * SECOND).contains(&span.0) {
         format!("{} s", span.0 / SECOND)

@@ -101,6 +101,7 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
         }
     };
     let retiring = model.world.retiring_nodes();
+    // Resource 0 is the CPU.
     let max_cpu_demand = all_containers.iter().map(|it| it.demand[0]).fold(0.0, f64::max);
     let node_group = |node: &WorkerView| {
         let containers: Vec<_> =
@@ -160,7 +161,7 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
 }
 
 /// Returns the note beside a node's name and the style of its box.
-fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (String, Style) {
+/*>>node_note_and_style*/ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (String, Style) {
     let text = match (node.health, retiring) {
         (Health::Crashed, _) => Text::Crashed,
         (Health::Paused, _) => Text::Paused,
@@ -178,7 +179,7 @@ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (Str
 }
 
 /// Returns the area and the number of tile rows of each group, or `None` if the groups do not fit.
-fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
+/*>>lay_out_groups*/ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
     let sizes = [120.0, 90.0, 72.0, 58.0, 48.0, 40.0, 32.0, 24.0, 18.0, 13.0];
     sizes.into_iter().flat_map(|size| [1, 2, 3].map(|rows| (size, rows))).find_map(
         |(size, rows): (f64, usize)| {
@@ -242,7 +243,7 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     );
 }
 
-fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
+/*>>draw_ungrouped*/ fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let all_containers = &model.frame.view.containers;
     let lang = model.lang;
     let mut area = area;

@@ -79,7 +79,7 @@ fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
     frame.view.workers.iter().filter(|worker| worker.health != Health::Removed)
 }
 
-fn rule(frame: &Frame, lang: Lang) -> String {
+/*>>policy_text*/ fn rule(frame: &Frame, lang: Lang) -> String {
     fill_text(
         lang,
         Text::BalanceRule,
@@ -99,7 +99,7 @@ fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
 }
 
 /// Describes the most serious current condition of the workers.
-fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
+/*>>worker_state_text*/ fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let names = |predicate: &dyn Fn(&WorkerView) -> bool| {
         let mut matching = present_workers(frame)
@@ -159,7 +159,7 @@ pub fn latency_text(frame: &Frame, lang: Lang) -> String {
     }
 }
 
-fn result(frame: &Frame, lang: Lang) -> StageCaption {
+/*>>final_caption*/ fn result(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
     let ejections =
         metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);

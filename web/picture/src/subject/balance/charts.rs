@@ -57,7 +57,7 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
 }
 
 /// Draws a title, and a note at the right if it fits. Returns the area below.
-pub fn title_row(
+/*>>draw_title_row*/ pub fn title_row(
     svg: &mut SvgBuilder,
     area: Area,
     style: TextStyle,
@@ -72,7 +72,7 @@ pub fn title_row(
 }
 
 /// Draws the histogram of the latencies so far. The first bar includes all shorter latencies.
-pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+/*>>draw_latency_histogram*/ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let text = if canvas.frame.baseline.is_some() {
         Text::BalanceLatencyGhost
@@ -83,7 +83,7 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let area = title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
     let bars = &metrics.series.latency.bars;
     let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
-    let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
+    let (Some(&(first_top, _)), Some(&(last_top, _))) = (bars.first(), bars.last()) else {
         return label(
             svg,
             (area.x, area.y + 16.0),
@@ -94,14 +94,14 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     };
     let baseline =
         canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
-    let end_bucket = bucket(baseline.last().map_or(last.0, |bar| bar.0.max(last.0))).round() + 1.0;
+    let end_bucket = bucket(baseline.last().map_or(last_top, |&(top, _)| top.max(last_top))).round() + 1.0;
     let first_bucket =
-        (bucket(first.0).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
+        (bucket(first_top).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
     // Use fractions rather than counts, because the baseline run is complete and the current one
     // may not be.
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
-        let total = bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>();
+        let total = bars.iter().map(|&(_, count)| f64::from(count)).sum::<f64>();
         bars.iter().for_each(|(top, count)| {
             shares[(bucket(*top).round() - first_bucket - 1.0) as usize] +=
                 f64::from(*count) / total
@@ -174,7 +174,7 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
-pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
+/*>>draw_decision_history*/ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let frame = canvas.frame;
     if frame.view.binding == Binding::Late {
         waiting::chart(svg, canvas, Text::BalanceWaiting, area);
@@ -239,7 +239,7 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
 
 /// Draws a row for each name, with its share of the decisions. Returns the plot area and the row
 /// height.
-fn tracks(
+/*>>draw_history_rows*/ fn tracks(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     area: Area,

@@ -20,7 +20,7 @@ const COLUMN_WIDTH_MIN: f64 = 17.0;
 const LINE_HEIGHT: f64 = 14.0;
 
 /// The dimensions that all columns share. Vertical positions are measured from the top of a column.
-struct Shape {
+/*>>ColumnLayout*/ struct Shape {
     width: f64,
     /// The y at which the queue ends and the worker's box begins.
     queue_bottom: f64,
@@ -108,7 +108,7 @@ pub fn draw(
         .max_by_key(|worker| worker.queue.length)
         .filter(|it| it.queue.length > 0);
     let is_important = |worker: &WorkerView| {
-        labels.iter().any(|entry| entry.0 == worker.id)
+        labels.iter().any(|(node, _)| *node == worker.id)
             || longest.is_some_and(|entry| entry.id == worker.id)
     };
     let workers = visible_workers(
@@ -130,7 +130,7 @@ pub fn draw(
     let mut occupied = Vec::new();
     for (index, worker) in workers.iter().enumerate() {
         let x = cell(index).middle().0;
-        let rank = labels.iter().position(|entry| entry.0 == worker.id);
+        let rank = labels.iter().position(|(node, _)| *node == worker.id);
         let top = columns_area.y + shape.queue_bottom
             - shape.task_height * worker.queue.length as f64
             - LINE_HEIGHT
@@ -174,7 +174,7 @@ pub fn draw(
 
 /// Draws a line with the number of omitted workers, if any. Returns the area that remains for the
 /// columns.
-fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
+/*>>draw_omitted_count*/ fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
     let present =
         canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
     if present <= drawn {
@@ -187,7 +187,7 @@ fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize)
 
 /// Draws the route from the balancer to the column at `x`. The route curves until the y `straight`,
 /// and then runs down to `end`.
-fn route(
+/*>>draw_route*/ fn route(
     svg: &mut SvgBuilder,
     source: Option<(f64, f64)>,
     [x, straight, end]: [f64; 3],
@@ -220,7 +220,7 @@ fn route(
 
 /// Draws a worker's score above its column. The runner-up's score moves aside to avoid an overlap;
 /// other scores are omitted if they do not fit.
-fn score(
+/*>>draw_score*/ fn score(
     svg: &mut SvgBuilder,
     band: Area,
     x: f64,
@@ -259,7 +259,7 @@ fn score(
 
 /// Draws the names below the columns, in two rows if one is too tight, and notes on how workers
 /// differ. Returns their height.
-fn column_labels(
+/*>>draw_column_labels*/ fn column_labels(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     workers: &[&WorkerView],
@@ -366,7 +366,7 @@ impl Shape {
 
     /// Draws the queue length and a block for each waiting task, or a single bar if the blocks
     /// would be too thin.
-    fn queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
+    /*>>draw_queue*/ fn queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else {
             return;
         };
@@ -399,7 +399,7 @@ impl Shape {
     }
 
     /// Draws the worker's box, with the remaining work of each running task.
-    fn worker(&self, svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
+    /*>>draw_worker*/ fn worker(&self, svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
         let area = Area::new(-self.width / 2.0, self.queue_bottom, self.width, self.worker_height);
         let is_absent = unavailable_reason(canvas.frame, worker).is_some();
         let style = if is_absent || worker.health == Health::Slow {

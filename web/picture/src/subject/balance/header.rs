@@ -75,7 +75,7 @@ pub fn draw(
 
 /// Draws the balancer's box with the name of the current policy, or of the canary policy if that
 /// made the decision shown.
-fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
+/*>>draw_balancer*/ fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let current_key = canvas.frame.view.balance_policy.key;
     let decided =
         recent.shown_pick(canvas.frame).and_then(|pick| Balance::entry_at(pick.balancer?));
@@ -110,7 +110,7 @@ fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
 }
 
 /// Draws the central queue, with its front next to the balancer.
-fn central(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
+/*>>draw_central_queue*/ fn central(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
     let queue = &canvas.frame.view.central;
     let title = canvas.fill(Text::BalanceCentral, &[&queue.length.to_string()]);
     let arrivals =
@@ -125,9 +125,11 @@ fn central(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Ar
     svg.rect(tray, 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
     let inner = tray.inset(7.0, 7.0);
     let grid = [16, 4];
-    for index in 0..grid[0] * grid[1] {
+    let [columns, rows] = grid;
+// The grid fills column by column, from the right.
+for index in 0..columns * rows {
         let cell = inner.cell(
-            index % grid[1] * grid[0] + grid[0] - 1 - index / grid[1],
+            index % rows * columns + columns - 1 - index / rows,
             grid,
             inner.width / 120.0,
         );

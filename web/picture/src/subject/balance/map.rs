@@ -23,7 +23,7 @@ const REGIONS_MAX: usize = 8;
 
 type Point = (f64, f64);
 
-pub struct Map<'a> {
+/*>>RegionMap*/ pub struct Map<'a> {
     regions: Vec<Region<'a>>,
     /// The latency between each pair of regions, if the scenario gives one.
     latencies: Vec<Vec<Option<Duration>>>,
@@ -169,7 +169,7 @@ impl<'a> Map<'a> {
         routed as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
 
-    fn lines(
+    /*>>label_lines*/ fn lines(
         &self,
         canvas: &Canvas,
         recent: &RecentPicks,
@@ -208,7 +208,7 @@ impl<'a> Map<'a> {
 
     /// Draws the geographic grid and returns the regions' positions, or returns `None` if a region
     /// has no coordinates.
-    fn on_globe(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
+    /*>>draw_geographic_grid*/ fn on_globe(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
         let locations: Vec<Point> =
             self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
         let range = |coordinate: fn(&Point) -> f64| {
@@ -239,7 +239,7 @@ impl<'a> Map<'a> {
         Some(locations.into_iter().map(project).collect())
     }
 
-    fn on_ellipse(&self, area: Area) -> Vec<Point> {
+    /*>>ellipse_positions*/ fn on_ellipse(&self, area: Area) -> Vec<Point> {
         let (x, y) = area.middle();
         let count = self.regions.len() as f64;
         let first = if count == 2.0 && area.width > area.height { 0.5 } else { 0.75 };
@@ -323,7 +323,7 @@ fn toward(from: Point, to: Point, length: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
-fn flow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
+/*>>draw_flow_arrow*/ fn flow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
     let head_base = toward(to, from, (8.0 + thickness).min(distance(from, to)));
     let dx = (to.0 - head_base.0) * 0.6;
     let dy = (to.1 - head_base.1) * 0.6;
@@ -335,7 +335,7 @@ fn flow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Co
 }
 
 /// Draws as many lines of a label as fit, on the first free side of its anchor.
-fn draw_label(
+/*>>draw_label_near_anchor*/ fn draw_label(
     svg: &mut SvgBuilder,
     bounds: Area,
     request: &LabelRequest,

@@ -12,7 +12,7 @@ use switchyard::policy::{Family as _, ParamKind, Value};
 use switchyard::scenario::Binding;
 
 /// The explanation of one decision.
-pub struct Reason {
+/*>>PickExplanation*/ pub struct Reason {
     /// The compared workers with their labels: first the chosen one, then the runner-up.
     pub labels: Vec<(NodeId, String)>,
     /// The deciding comparison, such as `1 < 4`. Empty if there was none.
@@ -78,7 +78,7 @@ pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
 
 /// Returns the names of the balancers among which the multi-armed bandit chooses. Empty for any
 /// other balancer.
-pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
+/*>>bandit_arm_names*/ pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
     let view = &frame.view.balance_policy;
     let params =
         Balance::TABLE.iter().filter(|entry| entry.key == view.key).flat_map(|entry| entry.params);
@@ -93,9 +93,11 @@ pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
 }
 
 /// Returns the index in [`arms`] of the balancer that made `pick`.
-pub fn arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
+/*>>bandit_arm_of*/ pub fn arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
     Balance::TABLE.get(pick.balancer?).filter(|entry| entry.key == "bandit")?;
-    usize::try_from(pick.candidates(frame).first()?.1 - 1).ok()
+    // The bandit records the number of its arm, counted from 1, as the score.
+let (_, arm_number) = *pick.candidates(frame).first()?;
+usize::try_from(arm_number - 1).ok()
 }
 
 fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
@@ -137,15 +139,17 @@ fn from_comparison(
 ) -> Option<Reason> {
     let (sentence, label, score) = texts;
     let (chosen, others) = candidates.split_first()?;
+let (_, chosen_value) = *chosen;
     // Prefer a candidate that lost to one that tied: the wrapping subtraction sorts ties last.
-    let runner_up = others.iter().min_by_key(|other| other.1.abs_diff(chosen.1).wrapping_sub(1))?;
-    let [chosen_score, runner_up_score] = [chosen, runner_up].map(|it| score(lang, it.1));
+    let runner_up = others.iter().min_by_key(|(_, value)| value.abs_diff(chosen_value).wrapping_sub(1))?;
+let (runner_up_node, runner_up_value) = *runner_up;
+    let [chosen_score, runner_up_score] = [chosen_value, runner_up_value].map(|value| score(lang, value));
     let sentence = match sentence {
-        _ if chosen.1 == runner_up.1 => Text::BalanceWentTie,
-        Text::BalanceWentNearer if chosen.1 == 0 => Text::BalanceWentLocal,
+        _ if chosen_value == runner_up_value => Text::BalanceWentTie,
+        Text::BalanceWentNearer if chosen_value == 0 => Text::BalanceWentLocal,
         _ => sentence,
     };
-    let sign = ["<", "=", ">"][(chosen.1.cmp(&runner_up.1) as i8 + 1) as usize];
+    let sign = ["<", "=", ">"][(chosen_value.cmp(&runner_up_value) as i8 + 1) as usize];
     let labelled = |&(node, value): &(NodeId, i64)| {
         let value = score(lang, value);
         (node, label.map_or_else(|| value.clone(), |label| lang.fill(label, &[&value])))
@@ -155,13 +159,13 @@ fn from_comparison(
     Some(Reason {
         labels: [chosen, runner_up]
             .into_iter()
-            .chain(others.iter().filter(|it| it.0 != runner_up.0))
+            .chain(others.iter().filter(|(node, _)| *node != runner_up_node))
             .map(labelled)
             .collect(),
         comparison: format!("{chosen_score} {sign} {runner_up_score}"),
         sentence: lang.fill(
             sentence,
-            &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up.0), &runner_up_score],
+            &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up_node), &runner_up_score],
         ),
     })
 }

@@ -21,7 +21,7 @@ pub struct Pick {
     /// The index of the balancer in `Balance::TABLE`, or `None` if another kind of rule decided.
     pub balancer: Option<usize>,
     /// The worker that had the task before.
-    pub from: Option<NodeId>,
+    /*>>previous_node*/ pub from: Option<NodeId>,
     pub has_failed: bool,
 }
 

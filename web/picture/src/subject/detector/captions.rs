@@ -45,7 +45,7 @@ fn format_rounded(span: Duration) -> String {
     format_duration(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
 
-fn result(
+/*>>final_caption*/ fn result(
     frame: &Frame,
     lang: Lang,
     model: &DetectorModel,
@@ -88,7 +88,7 @@ fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<Opinion> {
 
 /// Describes how the members' opinions are divided or, for heartbeats, how long the monitor will
 /// wait.
-fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
+/*>>opinion_summary*/ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let name = truncate_name(&model.focus.name);
     let opinions = opinions(frame, model);
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
@@ -105,6 +105,7 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
             lang.fill(Text::DetectorCaptionGossip, &[&name, &highest.to_string(), &dead, &total])
         }
         Method::Heartbeats => {
+            // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
             let last_heartbeat = world.silences(model.focus.id).last().map(|silence| silence[0].0);
             let Some((last_heartbeat, deadline)) =
                 last_heartbeat.zip(world.heartbeat_deadline(model.focus.id))

@@ -23,7 +23,7 @@ struct Circle<'a> {
     /// The radius of a member's disc.
     radius: f64,
     /// Each member (`None` for the monitor) with its position.
-    seats: Vec<(Option<&'a WorkerView>, Point)>,
+    /*>>members*/ seats: Vec<(Option<&'a WorkerView>, Point)>,
     /// The areas that are already occupied, which the labels of arrows must avoid.
     label_areas: Vec<Area>,
 }
@@ -50,9 +50,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         .enumerate()
         .map(seat)
         .map(|(id, at)| (canvas.frame.worker(id), at));
-    let seats =
+    let members =
         [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
-    let mut circle = Circle { canvas, model, radius, seats, label_areas: Vec::new() };
+    let mut circle = Circle { canvas, model, radius, seats: members, label_areas: Vec::new() };
     if !has_hub {
         let [left, top, a, b, diameter] =
             [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(number);
@@ -83,14 +83,14 @@ fn lerp(from: Point, to: Point, share: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
-pub fn heart(svg: &mut SvgBuilder, (x, y): Point, style: Style) {
+/*>>draw_heart*/ pub fn heart(svg: &mut SvgBuilder, (x, y): Point, style: Style) {
     svg.path(
         &format!("M{} {}c-12 -8 -4 -14 0 -8c4 -6 12 0 0 8z", number(x), number(y + 5.0)),
         style,
     );
 }
 
-fn cross(svg: &mut SvgBuilder, (x, y): Point) {
+/*>>draw_cross*/ fn cross(svg: &mut SvgBuilder, (x, y): Point) {
     svg.path(
         &format!("M{} {}m-5 -5l10 10m0 -10l-10 10", number(x), number(y)),
         Style::line(Colour::Bad, 2.2),
@@ -103,8 +103,8 @@ impl Circle<'_> {
         let seat = |member| {
             self.seats
                 .iter()
-                .find(|seat| seat.0.map(|it| it.id) == member)
-                .map_or((0.0, 0.0), |it| it.1)
+                .find(|(worker, _)| worker.map(|it| it.id) == member)
+                .map_or((0.0, 0.0), |(_, position)| *position)
         };
         let [from, to] = ends.map(seat);
         let share =
@@ -114,7 +114,7 @@ impl Circle<'_> {
 
     /// Draws an arrow for each contact between members in the current period, and the messages in
     /// flight.
-    fn traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
+    /*>>draw_traffic*/ fn traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
         let now = self.canvas.frame.view.now;
         let method = self.model.method;
         for worker in self.model.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
@@ -154,13 +154,14 @@ impl Circle<'_> {
         }
     }
 
-    fn probe(&self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
+    /*>>draw_probe*/ fn probe(&self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
         for (step, message) in steps
             .iter()
             .enumerate()
             .flat_map(|(step, messages)| messages.iter().map(move |it| (step, it)))
         {
             let [from, to] = self.segment([message.from, message.to]);
+            // Requests for indirect pings (step 1) mean that the direct ping (step 0) got no answer.
             let colour =
                 if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
             svg.line(
@@ -172,7 +173,7 @@ impl Circle<'_> {
     }
 
     /// Labels each step of a SWIM probe, at the first free position on one of its arrows.
-    fn steps(&mut self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
+    /*>>label_probe_steps*/ fn steps(&mut self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
         let is_small = self.radius < 24.0;
         let is_unanswered = !steps[1].is_empty();
         let first = if is_unanswered && !is_small {
@@ -222,6 +223,7 @@ impl Circle<'_> {
         };
         if self.model.method == Method::Heartbeats {
             let worker = member?;
+            // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
             let last_heartbeat = world.silences(worker.id).last().map(|silence| silence[0].0);
             let now = canvas.frame.view.now;
             let interval = last_heartbeat.zip(world.heartbeat_deadline(worker.id));
@@ -270,7 +272,7 @@ impl Circle<'_> {
         ))
     }
 
-    fn member(&mut self, svg: &mut SvgBuilder, index: usize) {
+    /*>>draw_member*/ fn member(&mut self, svg: &mut SvgBuilder, index: usize) {
         let (member, at) = self.seats[index];
         let radius = self.radius;
         let state = self.state(member);
@@ -327,7 +329,7 @@ impl Circle<'_> {
 
 /// Draws the fraction `share` of the outline of a disc centred on the origin, clockwise from the
 /// top.
-fn ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
+/*>>draw_timeout_ring*/ fn ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
     let radius_x = disc.width / 2.0;
     let radius_y = disc.height / 2.0;
     let angle = |step: u32| TAU * share.min(1.0) * f64::from(step) / 32.0;

@@ -14,7 +14,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The top of the y axis, as a multiple of the threshold.
-const TOP: f64 = 1.25;
+/*>>Y_MAX*/ const TOP: f64 = 1.25;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let world = recent_events::world(canvas.frame);
@@ -42,6 +42,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         area,
         &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focus.name, 60.0)]),
     );
+    // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
     let silences = world.silences(model.focus.id);
     // Stop scrolling the axis soon after a missed deadline.
     let deadline = world.heartbeat_deadline(model.focus.id).unwrap_or(now);
@@ -89,7 +90,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
 
 /// Draws a heart below the plot for each heartbeat received and a hollow one for each that is
 /// overdue, and then the time axis.
-fn beats(
+/*>>draw_heartbeats*/ fn beats(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     model: &DetectorModel,

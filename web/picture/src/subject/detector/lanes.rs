@@ -108,7 +108,7 @@ pub fn draw(
 }
 
 fn draw_intervals(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
-    let ends = lane.changes.iter().skip(1).map(|change| change.0).chain([canvas.frame.view.now]);
+    let ends = lane.changes.iter().skip(1).map(|(at, _)| *at).chain([canvas.frame.view.now]);
     let intervals = lane
         .changes
         .iter()
@@ -158,7 +158,7 @@ pub fn draw_legend(
 
 /// Marks the times at which the focused worker failed and was declared dead, with labels in the 16
 /// pixels above the plot.
-pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale: Scale) {
+/*>>draw_failure_marks*/ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale: Scale) {
     let failed = model
         .fault()
         .map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
@@ -202,7 +202,7 @@ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale
 
 /// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all
 /// consider it dead.
-pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
+/*>>draw_opinions*/ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     let world = recent_events::world(canvas.frame);
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
@@ -226,7 +226,7 @@ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
     let last = lanes
         .iter()
         .filter_map(|lane| lane.changes.last())
-        .map(|it| if it.1 == DEAD { it.0 } else { now });
+        .map(|&(at, state_style)| if state_style == DEAD { at } else { now });
     let end = (last.max().unwrap_or(now) + model.periods(3)).min(now) + model.period;
     let fault =
         model.fault().filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
@@ -241,7 +241,7 @@ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
 }
 
 /// Draws the verdicts of the whole run, compared with the workers' actual states.
-pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
+/*>>draw_verdicts*/ pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     // The kinds of transition, which also index `state` below.
     const IS_DOWN: usize = 0;
     const IS_DECLARED_DEAD: usize = 1;
@@ -266,9 +266,9 @@ pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
         let mut state = [
             false,
             worker.suspected
-                && !transitions.iter().any(|transition| transition.1 == IS_DECLARED_DEAD),
+                && !transitions.iter().any(|(_, kind, _)| *kind == IS_DECLARED_DEAD),
         ];
-        switchyard::order::sort_by_key(&mut transitions, |transition| (transition.0.0, 0));
+        switchyard::order::sort_by_key(&mut transitions, |(at, ..)| (at.0, 0));
         let mut changes =
             vec![(Time::ZERO, StateStyle::of_verdict(false, state[IS_DECLARED_DEAD]))];
         for (at, kind, is_active) in transitions {

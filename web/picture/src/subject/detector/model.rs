@@ -16,7 +16,7 @@ const DRAWN_MAX: usize = 7;
 const LOOK_BACK: usize = 256;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Method {
+/*>>DetectionMethod*/ pub enum Method {
     Heartbeats,
     Swim,
     Gossip,
@@ -28,10 +28,10 @@ pub struct DetectorModel<'a> {
     pub period: Duration,
     /// The worker that the picture focuses on: the most recently failed worker that is still down;
     /// otherwise the one that last failed or was declared dead; otherwise the first.
-    pub focus: &'a WorkerView,
-    /// The first few workers, always including `focus`.
+    /*>>focused_worker*/ pub focus: &'a WorkerView,
+    /// The first few workers, always including the focused one.
     pub drawn_workers: Vec<&'a WorkerView>,
-    /// Crashes and freezes.
+    /// Crashes and pauses.
     pub faults: Vec<Fault>,
     pub verdicts: Vec<Verdict>,
 }
@@ -64,7 +64,7 @@ impl<'a> DetectorModel<'a> {
             verdicts.last().map(|it| (it.from, Some(it.node))),
         ];
         let last_affected = still_down
-            .or(last.into_iter().flatten().max().and_then(|last| last.1))
+            .or(last.into_iter().flatten().max().and_then(|(_, node)| node))
             .and_then(|it| frame.worker(it));
         let focus = last_affected.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
         let mut drawn_workers: Vec<_> = workers.iter().take(DRAWN_MAX).collect();
@@ -82,12 +82,12 @@ impl<'a> DetectorModel<'a> {
     }
 
     /// Returns the latest failure of the focused worker.
-    pub fn fault(&self) -> Option<&Fault> {
+    /*>>focused_fault*/ pub fn fault(&self) -> Option<&Fault> {
         self.faults.iter().rfind(|fault| fault.node == Some(self.focus.id))
     }
 
     /// Returns the latest verdict on the focused worker.
-    pub fn verdict(&self) -> Option<&Verdict> {
+    /*>>focused_verdict*/ pub fn verdict(&self) -> Option<&Verdict> {
         self.verdicts.iter().rfind(|verdict| verdict.node == self.focus.id)
     }
 

@@ -33,7 +33,7 @@ pub struct Unit<'a> {
     zone: String,
 }
 
-pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
+/*>>all_units*/ pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
     let world = recent_events::world(frame);
     let with_state =
         frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
@@ -126,7 +126,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 /// Draws the zones side by side. Returns the area of each unit that fits.
-fn zones<'a>(
+/*>>draw_zones*/ fn zones<'a>(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     units: &'a [Unit<'a>],
@@ -181,7 +181,7 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     inner.split_top(inner.height - 16.0, 0.0).0
 }
 
-fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
+/*>>draw_unit*/ fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     let (colour, style) = match unit.state {
         UnitState::Serving => (Colour::Good, Style::fill(Colour::Panel).edge(Colour::Good, 2.0)),
         UnitState::TakingOver => {
@@ -224,7 +224,7 @@ fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
 
 /// Draws the state timelines of the service and its first units, over a period in which a few dozen
 /// failures are expected.
-pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+/*>>draw_history*/ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
     let units = all(canvas.frame);
     let Some(redundancy) = frame.session().scenario().redundancy else { return };
@@ -244,6 +244,7 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         .collect();
     let trace = frame.trace();
     for event in recent_events::events_since(frame, &trace, Time::ZERO) {
+        // Lane 0 belongs to the service, and the units follow it.
         let (index, state_style) = match event.kind {
             EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => {
                 (node.index() + 1, DOWN)
@@ -284,7 +285,7 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
 }
 
-fn day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
+/*>>draw_day_axis*/ fn day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let area = scale.area;
     let (from, to) = scale.span;
     let step =

@@ -85,7 +85,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Returns the priority of an event for the caption. Higher wins, and 0 is never shown.
-fn rank(kind: &EventKind) -> u8 {
+/*>>caption_priority*/ fn rank(kind: &EventKind) -> u8 {
     match kind {
         EventKind::Resilience(incident) => match **incident {
             Incident::Batch(JobEvent::JobEnded { .. }) => 7,
@@ -126,7 +126,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
     }
 }
 
-fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> String {
+/*>>describe_straggler*/ fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> String {
     let name = truncate_name(&original.task.name);
     let original_progress = format_percent(original.progress());
     let Some(copy) = copy else {
@@ -144,7 +144,7 @@ fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> Str
 }
 
 /// Returns a sentence that explains the makespan.
-fn verdict(model: &Model) -> String {
+/*>>explain_makespan*/ fn verdict(model: &Model) -> String {
     let frame = model.frame;
     let lang = model.lang;
     if let Shape::Stages(batch) = model.shape {

@@ -85,6 +85,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 /// total number of their lanes.
 fn lane_offsets(workers: &[WorkerView], max_lanes: usize) -> Vec<usize> {
     let mut lane_count = 0;
+    // Resource 0 is the CPU.
     let bottoms = workers.iter().map(|worker| {
         lane_count += (worker.capacity[0].ceil() as usize).clamp(1, NODE_LANES_MAX);
         lane_count
@@ -100,9 +101,8 @@ fn node_label(worker: &WorkerView) -> String {
     }
 }
 
-/// Returns the time that the axis should reach: the projected end of the running tasks, and at
-/// least the earliest possible end of the job.
-fn horizon(model: &Model) -> Time {
+/// Returns the time that the axis should reach, rounded up: the projected end of the running tasks, and at least the earliest possible end of the job. For batch jobs with a time limit, the minimum is half of that limit instead.
+/*>>expected_end*/ fn horizon(model: &Model) -> Time {
     let session = model.frame.session();
     let view = &model.frame.view;
     let running = view
@@ -174,7 +174,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
 }
 
 /// Draws further metrics or the legend, as many lines as fit. Returns their height.
-fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
+/*>>draw_notes*/ fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     let lang = model.lang;
     let metrics = &model.frame.view.metrics;
     let lines = match model.shape {
@@ -199,7 +199,7 @@ fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     17.0 * count as f64
 }
 
-fn bars(
+/*>>draw_bars*/ fn bars(
     svg: &mut SvgBuilder,
     model: &Model,
     recent: &RecentBars,
@@ -253,7 +253,7 @@ fn bars(
 }
 
 /// Returns the colour of `bar` and its candidate labels.
-fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
+/*>>bar_colour_and_labels*/ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
     let session = model.frame.session();
     let name = session.task_name(bar.task);
     if let Some(member) = session.world().job_task(bar.task) {
@@ -289,7 +289,7 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
 }
 
 /// Draws the projected end time of a straggler or its copy on `ahead`, the future part of its bar.
-fn forecast(svg: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
+/*>>draw_projected_end*/ fn forecast(svg: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
     let mut runners = model
         .stragglers
         .iter()

@@ -19,7 +19,7 @@ const CLICKABLE_MAX: usize = 24;
 /// The sum of the two margins that [`Layers`] adds.
 const MARGINS: f64 = 16.0;
 /// The space reserved for an edge that crosses a level.
-const LANE: u32 = 6;
+/*>>LANE_HEIGHT*/ const LANE: u32 = 6;
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
     let critical =
@@ -33,16 +33,13 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
     let x = area.middle().0 - f64::from(layers.width) / 2.0;
     let y = area.middle().1 - f64::from(layers.height) / 2.0;
     svg.transformed(x, y, 1.0, |svg| {
-        for line in layers.lines() {
-            let on_path = vertices[line.to]
-                .0
-                .after
-                .iter()
-                .map(|dependency| *dependency as usize)
-                .filter(|dependency| vertices[*dependency].0.critical);
-            let is_critical = vertices[line.to].0.critical
-                && on_path.max_by_key(|dependency| vertices[*dependency].0.level)
-                    == Some(line.from);
+        let task_at = |index: usize| {
+let (task, _) = &vertices[index];
+task
+};
+for line in layers.lines() {
+let on_path = task_at(line.to).after.iter().map(|dependency| *dependency as usize).filter(|dependency| task_at(*dependency).critical);
+let is_critical = task_at(line.to).critical && on_path.max_by_key(|dependency| task_at(*dependency).level) == Some(line.from);
             let style = if is_critical {
                 Style::line(Colour::Bad, 2.5)
             } else {
@@ -54,7 +51,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
             );
         }
         for (index, vertex) in vertices.iter().enumerate() {
-            let corner = layers.position(index).unwrap_or_default();
+            let (task, progress) = vertex;
+let corner = layers.position(index).unwrap_or_default();
             keyed_group(
                 svg,
                 &format!("vertex-{index}"),
@@ -62,9 +60,9 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
                 |svg| {
                     let label = model.lang.fill(
                         Text::GraphLabel,
-                        &[&vertex.0.name, model.lang.translate(state(vertex).text())],
+                        &[&task.name, model.lang.translate(state(vertex).text())],
                     );
-                    match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
+                    match progress.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
                         Some(task) => button(svg, ClickAction::Task(task), &label, |svg| {
                             task_box(svg, model, vertex, cell)
                         }),
@@ -124,7 +122,7 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     (box_width >= 14.0 && cell.height >= 8.0).then(|| (Layers::new(&items, sizes), cell))
 }
 
-fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
+/*>>draw_task_box*/ fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     let state = state(vertex);
     let (task, progress) = vertex;
     let colour = state.draw(svg, area, if task.critical { Colour::Bad } else { Colour::Accent });
@@ -150,7 +148,7 @@ fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
 
 /// Draws a column for each level or group of levels, with a height proportional to its number of
 /// tasks. Finished tasks are stacked below running ones.
-fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
+/*>>draw_level_summary*/ fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);
     let mut counts = vec![[0_usize; 3]; columns];
@@ -165,7 +163,7 @@ fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
         let cell = area.cell(column, [columns, 1], 3.0);
         let mut y = area.bottom();
         for (tasks, state) in
-            parts.iter().zip([State::Done, State::Running, State::Held]).filter(|it| *it.0 > 0)
+            parts.iter().zip([State::Done, State::Running, State::Held]).filter(|(tasks, _)| **tasks > 0)
         {
             let height = area.height * *tasks as f64 / max_tasks as f64;
             y -= height;

@@ -16,18 +16,18 @@ const STRAGGLERS_MAX: usize = 8;
 
 pub type Vertex = (VertexView, VertexProgress);
 
-pub enum Shape<'a> {
+/*>>JobStructure*/ pub enum Shape<'a> {
     Graph(Vec<Vertex>),
     Stages(&'a BatchView),
     /// Independent tasks.
-    Bag,
+    /*>>Independent*/ Bag,
 }
 
 /// A task of a batch job while it runs.
 #[derive(Clone, Copy)]
 pub struct RunningTask<'a> {
     pub task: &'a TaskView,
-    pub member: JobTask,
+    /*>>job_task*/ pub member: JobTask,
     pub node: NodeId,
     /// The projected end time, if nothing changes.
     pub end: Time,
@@ -39,10 +39,10 @@ pub struct Straggler<'a> {
     pub copy: Option<RunningTask<'a>>,
 }
 
-pub struct Model<'a> {
+/*>>JobModel*/ pub struct Model<'a> {
     pub frame: &'a Frame,
     pub lang: Lang,
-    pub shape: Shape<'a>,
+    /*>>structure*/ pub shape: Shape<'a>,
     /// The stragglers: first those with a copy, and within each group the latest projected end
     /// first.
     pub stragglers: Vec<Straggler<'a>>,
@@ -60,13 +60,14 @@ impl<'a> Model<'a> {
         let session = frame.session();
         let view = &frame.view;
         let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
-        let shape = match view.metrics.batch.as_deref() {
+        let structure = match view.metrics.batch.as_deref() {
             Some(batch) => Shape::Stages(batch),
             None if session.has_graph() && !tasks.is_empty() => {
                 Shape::Graph(session.graph().into_iter().zip(session.graph_progress()).collect())
             }
             None => Shape::Bag,
         };
+        // Resource 0 is the CPU.
         let speeds =
             || view.workers.iter().map(|worker| (worker.nominal_speed, worker.capacity[0]));
         let fastest = speeds().map(|(speed, _)| speed).fold(1e-3, f64::max);
@@ -84,15 +85,15 @@ impl<'a> Model<'a> {
             session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
         let mut total = view.tally.arrived.max(listed as u64);
         let mut done = view.tally.completed;
-        if let Shape::Stages(batch) = shape {
+        if let Shape::Stages(batch) = structure {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);
             (total, done) = stages
-                .fold((0, 0), |sum, it| (sum.0 + u64::from(it.tasks), sum.1 + u64::from(it.done)));
+                .fold((0, 0), |(total, done), stage| (total + u64::from(stage.tasks), done + u64::from(stage.done)));
         }
         Self {
             frame,
             lang,
-            shape,
+            shape: structure,
             stragglers: stragglers(frame),
             total,
             done,
@@ -107,7 +108,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the total work on the graph's critical path.
-    pub fn critical_work(vertices: &[Vertex]) -> Duration {
+    /*>>critical_path_work*/ pub fn critical_work(vertices: &[Vertex]) -> Duration {
         vertices.iter().filter(|(vertex, _)| vertex.critical).map(|(vertex, _)| vertex.work).sum()
     }
 
@@ -120,7 +121,7 @@ impl<'a> Model<'a> {
             .iter()
             .filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
         let (used, capacity) =
-            up.fold((0.0, 0.0), |sum, worker| (sum.0 + worker.used[0], sum.1 + worker.capacity[0]));
+            up.fold((0.0, 0.0), |(used, capacity), worker| (used + worker.used[0], capacity + worker.capacity[0]));
         [capacity - used, capacity].map(|count| crate::numbers::format_trimmed(count, 1))
     }
 }
@@ -137,9 +138,9 @@ fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
     let mut running = Vec::new();
     for worker in frame.view.workers.iter().take(NODES_MAX) {
         running.extend(worker.running.iter().filter_map(|task| {
-            let member = session.world().job_task(task.id)?;
+            let job_task = session.world().job_task(task.id)?;
             let end = session.world().projected_end(worker.id, task.id)?;
-            Some(RunningTask { task, member, node: worker.id, end })
+            Some(RunningTask { task, member: job_task, node: worker.id, end })
         }));
     }
     let copies: Vec<_> =

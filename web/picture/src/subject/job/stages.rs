@@ -12,9 +12,9 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The maximum number of tasks in a stage for which each task gets a tile.
 const TILES_MAX: u32 = 128;
-/// The position of the stage index in the result of `JobTask::place`.
+/// The position of the stage index in the result of `JobTask::indices`.
 const STAGE_INDEX: usize = 1;
-/// The position of the task index in the result of `JobTask::place`.
+/// The position of the task index in the result of `JobTask::indices`.
 const TASK_INDEX: usize = 2;
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
@@ -44,7 +44,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
 }
 
 /// Draws the stages from left to right, each followed by the barrier that waits for all its tasks.
-fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
+/*>>draw_pipeline*/ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
     let count = job.stages.len();
     let mut rest = area;
     let link_width = 0.035 * area.width;
@@ -105,7 +105,7 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
 
 /// Draws the title and task tiles of a stage, in a run with a single job. Returns the area of the
 /// tiles.
-fn tiles(
+/*>>draw_tiles*/ fn tiles(
     svg: &mut SvgBuilder,
     model: &Model,
     (stage_index, stage): (usize, &BatchStageView),
@@ -196,8 +196,8 @@ fn tiles(
     grid
 }
 
-/// Draws a progress bar for as many stages as fit, starting with the first unfinished job.
-fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
+/// Draws a progress bar for as many stages as fit. Finished stages at the start are skipped if there are too many.
+/*>>draw_stage_bars*/ fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
     let session = model.frame.session();
     let max_rows = ((area.height / 20.0) as usize).max(1);
     let stages =

@@ -9,7 +9,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The progress state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+/*>>TileState*/ pub enum State {
     /// The task has not arrived, or is waiting for its dependencies.
     Held,
     Ready,
@@ -83,7 +83,7 @@ pub fn draw_title(
 }
 
 /// Draws a progress bar filled to the fraction `share`, and returns the filled area.
-pub fn meter(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
+/*>>draw_progress_bar*/ pub fn meter(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
     let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
     svg.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
     svg.rect(filled, 3.0, Style::fill(colour));

@@ -90,7 +90,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         .collect()
 }
 
-fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
+/*>>violation_caption*/ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     let violation = frame.view.broken?;
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let description = match logs.violation_range {
@@ -142,7 +142,7 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
 
 /// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a
 /// workload causes it constantly, and more for rarer events.
-fn weight(event: &Event) -> u8 {
+/*>>caption_priority*/ fn weight(event: &Event) -> u8 {
     match &event.kind {
         EventKind::Disk(_)
         | EventKind::DiskLies { .. }
@@ -187,7 +187,7 @@ pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
 
 /// Returns the most important note about a log. The colour distinguishes damage, repair, a
 /// difference from the leader, and the normal state.
-pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
+/*>>log_status_note*/ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
     let node = row.node;
     let with_number = |text, number: u64| lang.fill(text, &[&number.to_string()]);
     let damage = match node.disk_corrupted.first() {

@@ -9,7 +9,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The storage that a strip shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Store {
+/*>>StorageKind*/ pub enum Store {
     Memory,
     Disk,
     /// The disk, plus the entries that are so far only in memory.
@@ -18,7 +18,7 @@ pub enum Store {
 
 /// The state of the log entry at one index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cell {
+/*>>EntryState*/ pub enum Cell {
     InMemory(Term),
     /// An entry that is in memory but not yet on disk.
     Unsynced(Term),
@@ -56,7 +56,7 @@ impl Cell {
     }
 }
 
-pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
+/*>>draw_strip*/ pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let canvas = table.canvas;
     let node = row.node;
     draw_background(svg, table, row, store, area);
@@ -133,7 +133,7 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store,
     }
 }
 
-fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
+/*>>draw_snapshot*/ fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
     let (opacity, foreground) =
         if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
@@ -157,7 +157,7 @@ fn colour(table: &Table, cell: Cell) -> Colour {
     }
 }
 
-fn dots(svg: &mut SvgBuilder, table: &Table, cell: Cell, cell_area: Area) {
+/*>>draw_ellipsis*/ fn dots(svg: &mut SvgBuilder, table: &Table, cell: Cell, cell_area: Area) {
     let (x, y) = cell_area.middle();
     let step = (cell_area.width / 4.0).min(8.0);
     for offset in [-1.0, 0.0, 1.0] {
@@ -165,7 +165,7 @@ fn dots(svg: &mut SvgBuilder, table: &Table, cell: Cell, cell_area: Area) {
     }
 }
 
-fn entry(svg: &mut SvgBuilder, table: &Table, cell: Cell, symbol: Option<char>, cell_area: Area) {
+/*>>draw_entry*/ fn entry(svg: &mut SvgBuilder, table: &Table, cell: Cell, symbol: Option<char>, cell_area: Area) {
     let colour = colour(table, cell);
     let (x, y) = cell_area.middle();
     let mark_radius = (0.22 * cell_area.height).min(0.25 * cell_area.width);

@@ -57,10 +57,10 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
     folded(&shown).collect()
 }
 
-fn folded(shown: &[u64]) -> impl Iterator<Item = Column> {
+/*>>fold_gaps*/ fn folded(shown: &[u64]) -> impl Iterator<Item = Column> {
     let before = std::iter::once(&0).chain(shown);
     before
         .zip(shown)
         .flat_map(|(before, index)| [(before + 1, index - 1), (*index, *index)])
-        .filter(|it| it.0 <= it.1)
+        .filter(|(first, last)| first <= last)
 }

@@ -19,7 +19,7 @@ pub struct Table<'a> {
 }
 
 impl Table<'_> {
-    pub fn row(&self, index: usize) -> Area {
+    /*>>row_area*/ pub fn row(&self, index: usize) -> Area {
         self.cells.cell(index, [1, self.logs.rows.len()], 0.0)
     }
 
@@ -34,7 +34,7 @@ impl Table<'_> {
         let halves: usize = self
             .columns
             .iter()
-            .map(|it| usize::from(it.0 <= index) + usize::from(it.1 <= index))
+            .map(|&(first, last)| usize::from(first <= index) + usize::from(last <= index))
             .sum();
         self.cells.x + self.cells.width * halves as f64 / (2 * self.columns.len()) as f64
     }

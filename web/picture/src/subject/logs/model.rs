@@ -11,7 +11,7 @@ use switchyard::view::{ControlView, Health};
 use switchyard::world::ReplicaLog;
 
 /// The maximum number of recent events that are read.
-pub const LOOK_BACK: usize = 8_000;
+/*>>RECENT_EVENTS_MAX*/ pub const LOOK_BACK: usize = 8_000;
 /// The maximum number of entries that are compared between two logs.
 const COMPARED_MAX: usize = 256;
 
@@ -26,10 +26,10 @@ pub struct Logs<'a> {
     pub violation_range: Option<(u64, u64)>,
     /// Whether the entries in `violation_range` were committed and a leader was then elected
     /// without them.
-    pub is_lost: bool,
+    /*>>has_lost_commits*/ pub is_lost: bool,
 }
 
-/// The log of one control node. Invariant: `durable <= confirmed`.
+/// The log of one control node. Invariant: `durable <= reported_durable`.
 pub struct Row<'a> {
     pub node: &'a ControlView,
     /// The full log. It is `None` if the frame does not show the session's current state, in which
@@ -37,16 +37,16 @@ pub struct Row<'a> {
     log: Option<ReplicaLog<'a>>,
     /// The last index that exists only in the snapshot.
     pub snapshot_index: u64,
-    pub last: u64,
-    pub commit: u64,
+    /*>>last_index*/ pub last: u64,
+    /*>>commit_index*/ pub commit: u64,
     /// The last index that the disk reports as durable.
-    pub confirmed: u64,
+    /*>>reported_durable*/ pub confirmed: u64,
     /// The last index that is actually durable.
     pub durable: u64,
-    /// The last entry that the disk had confirmed before it lost entries.
-    pub once_confirmed: u64,
+    /// The last index that the disk had reported as durable before it lost entries, or 0 if it lost none.
+    /*>>reported_before_loss*/ pub once_confirmed: u64,
     /// The first entry that the leader will replace.
-    pub conflict: Option<u64>,
+    /*>>first_conflict*/ pub conflict: Option<u64>,
     /// The index of the last repaired entry, and the replica that supplied the copy.
     pub repaired: Option<(u64, ReplicaId)>,
 }
@@ -120,7 +120,7 @@ impl<'a> Logs<'a> {
         (1..=row.last).rev().take(COMPARED_MAX).take_while(differs).last()
     }
 
-    fn once_confirmed(&self, row_index: usize) -> u64 {
+    /*>>reported_before_loss*/ fn once_confirmed(&self, row_index: usize) -> u64 {
         let node = self.rows[row_index].node;
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
@@ -134,7 +134,7 @@ impl<'a> Logs<'a> {
         peers.map(|peer| peer.match_index.0).fold(lost, u64::max)
     }
 
-    fn note_repair(&mut self, event: &Event) {
+    /*>>record_repair*/ fn note_repair(&mut self, event: &Event) {
         if let (EventKind::Disk(DiskEvent::EntryRepaired { index, from }), Site::Control(id)) =
             (&event.kind, event.site)
             && let Some(row) = self.rows.get_mut(id.index())

@@ -132,7 +132,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
 
 /// Marks the commit index, and the index at which the leader probes for the last common entry.
 /// `label_height` is the space for their labels below the strips.
-fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_height: f64) {
+/*>>draw_index_marks*/ fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_height: f64) {
     let canvas = table.canvas;
     let y = strips.bottom() + 13.0;
     let mut commit_label = Area::default();

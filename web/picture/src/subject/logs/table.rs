@@ -70,7 +70,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 impl Table<'_> {
     /// Draws the log indexes, and above them the safety violation or a hint on how to read a cell.
-    fn head(&self, svg: &mut SvgBuilder) {
+    /*>>draw_header*/ fn head(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
         let mut hint_end = self.canvas.area.width;
         if let Some((first, last)) = self.logs.violation_range {
@@ -111,7 +111,7 @@ impl Table<'_> {
     }
 
     /// Draws the number of logs that have each entry, in bold if it is a majority.
-    fn copies(&self, svg: &mut SvgBuilder) {
+    /*>>draw_copy_counts*/ fn copies(&self, svg: &mut SvgBuilder) {
         let strip = Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells };
         let total = self.logs.rows.len();
         svg.text(
@@ -138,7 +138,7 @@ impl Table<'_> {
         }
     }
 
-    /// Draws a line between adjacent rows whose nodes are cut off from each other.
+    /// Draws a line between adjacent rows if the link between their nodes is cut in either direction.
     fn draw_partitions(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
         let style = TextStyle::new(12.0, Colour::Bad).bold();
@@ -169,7 +169,7 @@ impl Table<'_> {
 
     /// Draws the snapshots and repair copies in flight. Appends are drawn only in runs without a
     /// workload, because they would otherwise flicker.
-    fn transfers(&self, svg: &mut SvgBuilder) {
+    /*>>draw_transfers*/ fn transfers(&self, svg: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
         for message in view.messages.iter().filter(|message| !message.lost) {
             let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else {

@@ -31,7 +31,7 @@ fn caption_text(frame: &Frame) -> String {
 }
 
 /// Returns the log indexes at which the disk cell of `node` satisfies `predicate`.
-fn on_disk(frame: &Frame, node: usize, predicate: fn(Cell) -> bool) -> Vec<u64> {
+/*>>disk_indexes_where*/ fn on_disk(frame: &Frame, node: usize, predicate: fn(Cell) -> bool) -> Vec<u64> {
     let session = frame.session();
     let logs = Logs::new(frame, &session);
     (1..=logs.last_index)
