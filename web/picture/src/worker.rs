@@ -15,11 +15,11 @@ use switchyard::race::{Curves, FewestOutcome, FewestPlan, FewestTrial, Setting};
 use switchyard::scenario::{Additions, Scenario};
 
 /// The name of the web worker, from which the engine recognises that it serves the playground.
-pub const NAME: &str = "playground";
+/*>>PLAYGROUND_WORKER_NAME*/ pub const NAME: &str = "playground";
 
 /// A job for the background worker.
 #[derive(Serialize, Deserialize)]
-pub enum Job {
+/*>>WorkerJob*/ pub enum Job {
     /// A sweep that computes the metrics of several settings at increasing load.
     Sweep {
         /// The scenario to run.
@@ -36,20 +36,20 @@ pub enum Job {
     /// One trial of a search for the smallest count that meets a goal, with the scenario and its
     /// `Additions`.
     Trial(Box<Scenario>, Additions, FewestPlan, FewestTrial),
-    /// An export to a file.
+    /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
     Frames {
         /// The figure to render in each frame.
-        order: ExportRequest,
+        /*>>request*/ order: ExportRequest,
         /// The simulated time of each frame, in microseconds.
-        moments: Vec<u64>,
+        /*>>times_us*/ moments: Vec<u64>,
     },
 }
 
 /// A request to the worker that may be accompanied by files.
 #[derive(Serialize, Deserialize)]
-pub enum Request {
+/*>>WorkerRequest*/ pub enum Request {
     /// A question about a Kubernetes cluster.
     Cluster(cluster::Question),
     /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is

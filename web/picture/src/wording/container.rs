@@ -9,7 +9,7 @@ use switchyard::trace::{Displaced, EventKind, Exit, MessageKind, StopReason, Ver
 use switchyard::view::ContainerStatus;
 
 /// Describes an event about containers, services or drains. Returns `None` for other events.
-pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
+/*>>describe_container_event*/ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
     let container_name = |id: ContainerId| frame.container_name(id);
     let node_name = |id: NodeId| frame.node_name(id);
     let service_name = |id: ServiceId| frame.service_name(id);
@@ -134,7 +134,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
 }
 
 /// Returns the label for the reason why a container is stopped.
-pub fn stop_text(reason: StopReason) -> Text {
+/*>>stop_reason_text*/ pub fn stop_text(reason: StopReason) -> Text {
     match reason {
         StopReason::Scaled => Text::StopScaled,
         StopReason::Updated => Text::StopUpdated,

@@ -143,7 +143,7 @@ impl RuleText {
 }
 
 /// Returns a title that states the result of the decision in `event`.
-pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
+/*>>decision_title*/ pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
     let names = |task, node| [frame.task_name(task), frame.node_name(node)];
     match event.kind {
         EventKind::TaskAssigned { task, node, .. } => {
@@ -168,7 +168,7 @@ pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
 
 /// Returns a suffix for a rule's name that gives the number of candidates, or an empty string if
 /// there were none.
-pub fn among_text(lang: Lang, candidate_count: u32) -> String {
+/*>>candidate_count_suffix*/ pub fn among_text(lang: Lang, candidate_count: u32) -> String {
     let text = match candidate_count {
         0 => return String::new(),
         1 => lang.translate(Text::OnlyChoice).to_owned(),
@@ -179,6 +179,7 @@ pub fn among_text(lang: Lang, candidate_count: u32) -> String {
 
 /// Formats `score` according to its `measure`.
 pub fn format_score(measure: Measure, score: i64) -> String {
+    // Scores are integers, so ratios and durations per weight are stored in thousandths.
     match measure {
         Measure::Time => format_time(Time(score.max(0) as u64)),
         Measure::Duration => format_duration(Duration(score.max(0) as u64)),

@@ -1,8 +1,6 @@
 //! The caption that summarises a finished run.
 //!
-//! Rare findings come first, because they are most likely the point of the scenario: a safety
-//! violation, stuck work, stale reads, healing actions, containers, elections. The outcome of the
-//! tasks is always included.
+//! Rare findings come first, because they are most likely the point of the scenario: a safety violation, stuck work, stale reads, healing actions, containers, elections. The outcome of the tasks is included whenever any arrived.
 
 use super::StageCaption;
 use super::status::{leadership, violation};
@@ -14,7 +12,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::scenario::Input;
 use switchyard::view::View;
 
-/// The maximum number of findings that are reported in addition to the outcome of the tasks.
+/// The number of sentences up to which findings are added before the outcome of the tasks. Sentences about a violation or stuck work count towards it, but are never cut.
 const FINDINGS_MAX: usize = 2;
 
 /// Returns the caption for the end of a run.
@@ -87,7 +85,7 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     found.extend(
         counted
             .iter()
-            .filter(|entry| entry.0 > 0)
+            .filter(|(count, ..)| *count > 0)
             .map(|&(count, singular, plural)| lang.count(count, singular, plural)),
     );
     found.extend(incident::request_summary(frame, lang));
@@ -107,13 +105,13 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
 
 /// Describes how many containers are ready or, if all were stopped, how long the slowest service
 /// took to become ready.
-fn containers(view: &View, lang: Lang) -> Option<String> {
+/*>>describe_containers*/ fn containers(view: &View, lang: Lang) -> Option<String> {
     let tally = &view.container_tally;
     let ready =
         view.services.iter().filter_map(|service| Some((service.time_to_ready?, &service.name)));
-    match ready.max_by(|left, right| left.0.total_cmp(&right.0)) {
-        Some((after, name)) if tally.present == 0 => {
-            Some(lang.fill(Text::EndStopped, &[name, &format_seconds(after)]))
+    match ready.max_by(|(left_secs, _), (right_secs, _)| left_secs.total_cmp(right_secs)) {
+        Some((time_to_ready, name)) if tally.present == 0 => {
+            Some(lang.fill(Text::EndStopped, &[name, &format_seconds(time_to_ready)]))
         }
         _ if view.services.is_empty() => None,
         _ => Some(fill_text(
@@ -125,7 +123,7 @@ fn containers(view: &View, lang: Lang) -> Option<String> {
 }
 
 /// Describes the current leader, the number of leaders elected and the time without a leader.
-fn elections(frame: &Frame, lang: Lang) -> String {
+/*>>describe_elections*/ fn elections(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.control_tally;
     let text = if tally.offices == 1 { Text::EndOfficesOne } else { Text::EndOffices };
     let history = lang
@@ -135,7 +133,7 @@ fn elections(frame: &Frame, lang: Lang) -> String {
 
 /// Describes the outcome of the tasks, or returns `None` if none arrived. `cancelled` is subtracted
 /// because the tally counts those tasks as rejected.
-fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
+/*>>describe_task_outcome*/ fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
     let tally = &view.tally;
     let metrics = &view.metrics;
     let span = format_seconds(metrics.makespan);

@@ -3,7 +3,7 @@
 use crate::text::Text;
 
 /// Returns the label for the input that scenario scripts call `name`.
-pub fn label(name: &str) -> Option<Text> {
+/*>>allowed_input_label*/ pub fn label(name: &str) -> Option<Text> {
     Some(match name {
         "crash" => Text::Crash,
         "restart" => Text::Restart,

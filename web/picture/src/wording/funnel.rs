@@ -31,7 +31,7 @@ pub fn filter_text(filter: Filter) -> Text {
 }
 
 /// Describes why a filter rejected a node, including the compared values.
-pub fn reason_text(lang: Lang, reason: &Reason) -> String {
+/*>>describe_rejection*/ pub fn reason_text(lang: Lang, reason: &Reason) -> String {
     let amount = |thousandths: i64| format_trimmed(thousandths as f64 / 1_000.0, 3);
     match reason {
         Reason::Unschedulable => lang.translate(Text::ReasonUnschedulable).to_owned(),

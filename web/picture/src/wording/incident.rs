@@ -12,9 +12,12 @@ use switchyard::policy::Family;
 use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
 /// Describes an `incident` that occurred at `site`.
-pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> String {
+/*>>describe_incident*/ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> String {
     let location = site_name(frame, lang, site);
-    let explain = |reason| lang.translate(failure_texts(reason)[1]);
+    let explain = |reason| {
+let [_, explanation] = failure_texts(reason);
+lang.translate(explanation)
+};
     let alarm_name = |index: u16| {
         frame
             .session()
@@ -60,6 +63,7 @@ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> St
         }
         Incident::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
         Incident::AlarmFired { alarm, value } => {
+            // The event stores the value in thousandths.
             fill(Text::EvAlarm, &[&alarm_name(alarm), &format_trimmed(f64::from(value) / 1e3, 3)])
         }
         Incident::AlarmResolved { alarm } => fill(Text::EvAlarmOver, &[&alarm_name(alarm)]),
@@ -112,7 +116,7 @@ fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
 }
 
 /// Returns the name and literature source of the policy that caused `incident`, if any.
-pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
+/*>>policy_name_and_source*/ pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
     fn name_and_source<F: Family>(lang: Lang, index: u8) -> Option<[&'static str; 2]> {
         F::entry_at(index.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
@@ -128,7 +132,7 @@ pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
 }
 
 /// Returns the short label and the full explanation of a failure `reason`.
-pub fn failure_texts(reason: Failure) -> [Text; 2] {
+/*>>failure_label_and_explanation*/ pub fn failure_texts(reason: Failure) -> [Text; 2] {
     match reason {
         Failure::BreakerOpen => [Text::FailBreakerOpen, Text::WhyBreakerOpen],
         Failure::BudgetSpent => [Text::FailBudgetSpent, Text::WhyBudgetSpent],

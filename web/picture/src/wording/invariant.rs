@@ -42,7 +42,7 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
 
 /// Returns a sentence for each way in which a disk broke the protocol's assumption that durable
 /// writes are kept and read back intact.
-pub fn broken_assumptions(frame: &Frame, lang: Lang) -> Vec<String> {
+/*>>describe_disk_faults*/ pub fn broken_assumptions(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes_with_lost_writes = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
     let describe = |node: &ControlView| {
         lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()])

@@ -7,7 +7,7 @@ use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
 /// Describes a batch job `event` that occurred at the site named `site_name`.
-pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, event: JobEvent) -> String {
+/*>>describe_job_event*/ pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, event: JobEvent) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let session = frame.session();
     let scenario = session.scenario();

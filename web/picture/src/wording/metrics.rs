@@ -17,7 +17,7 @@ pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("cost_used", Text::CostUsed),
 ];
 /// The metrics shown for runs with clients, a failure detector or redundancy.
-pub const RESILIENCE: [(&str, Text); 14] = [
+/*>>RESILIENCE_METRICS*/ pub const RESILIENCE: [(&str, Text); 14] = [
     ("clients_goodput", Text::GoodputNow),
     ("clients_failed", Text::FailedShort),
     ("clients_outage", Text::Outage),
@@ -34,7 +34,7 @@ pub const RESILIENCE: [(&str, Text); 14] = [
     ("availability_price", Text::PriceHour),
 ];
 /// The metrics shown for runs with autoscalers or sharded data.
-pub const ELASTIC: [(&str, Text); 6] = [
+/*>>ELASTIC_METRICS*/ pub const ELASTIC: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("cost", Text::ScalingBill),
     ("turnaround_p99", Text::P99),
@@ -43,7 +43,7 @@ pub const ELASTIC: [(&str, Text); 6] = [
     ("elastic_imbalance", Text::ScalingImbalance),
 ];
 /// The metrics shown for runs whose scenario has `disks`.
-pub const DISKS: [(&str, Text); 6] = [
+/*>>DISK_METRICS*/ pub const DISKS: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("turnaround_p99", Text::P99),
     ("disks_broken", Text::DisksBroken),
@@ -52,7 +52,7 @@ pub const DISKS: [(&str, Text); 6] = [
     ("disks_wrong_results", Text::DisksWrongResults),
 ];
 /// The metrics shown for runs with batch jobs.
-pub const BATCH: [(&str, Text); 7] = [
+/*>>BATCH_METRICS*/ pub const BATCH: [(&str, Text); 7] = [
     ("batch_done", Text::BatchDone),
     ("batch_turnaround", Text::BatchTurnaround),
     ("utilisation", Text::BusyShort),
@@ -65,7 +65,7 @@ pub const BATCH: [(&str, Text); 7] = [
 pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
 /// The key of the number of tasks now waiting. The core's table lacks it, because that table covers
 /// only whole runs.
-const WAITING: &str = "waiting";
+/*>>WAITING_KEY*/ const WAITING: &str = "waiting";
 
 /// Returns the label of the metric with this `key`, or `None` if comparisons do not show it.
 pub fn metric_label(key: &str) -> Option<Text> {
@@ -73,7 +73,7 @@ pub fn metric_label(key: &str) -> Option<Text> {
         .into_iter()
         .flatten()
         .find(|(candidate, _)| *candidate == key)
-        .map(|entry| entry.1)
+        .map(|(_, label)| *label)
 }
 
 /// Formats `value` with its `unit`.

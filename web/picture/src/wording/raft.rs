@@ -10,7 +10,7 @@ use switchyard::consensus::{Membership, Refusal, ReplicaSet};
 use switchyard::ids::ReplicaId;
 
 /// Describes the `decision` of the control node `node` and its reason, without a full stop.
-pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
+/*>>describe_raft_decision*/ pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill = |text, values: &[&dyn ToString]| {
         fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat())
@@ -98,7 +98,7 @@ pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> S
     }
 }
 
-/// Implements [`sentence`] for snapshots, reads, leadership transfers and membership changes.
+/// Describes the less common decisions: snapshots, reads, leadership transfers, membership changes, refused requests, quorum checks and ignored messages.
 fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill = |text, values: &[&dyn ToString]| {
@@ -181,7 +181,7 @@ fn follow_text(reason: FollowReason, no_leader: bool) -> Text {
 }
 
 /// Formats the voters' names. A joint configuration is shown as `old → new`.
-fn members(frame: &Frame, membership: &Membership) -> String {
+/*>>format_voters*/ fn members(frame: &Frame, membership: &Membership) -> String {
     let names =
         |set: ReplicaSet| set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>().join(" ");
     match membership.outgoing {

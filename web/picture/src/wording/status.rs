@@ -19,7 +19,7 @@ pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
 }
 
 /// Describes the current leader, or the reason why there is none.
-pub fn leadership(frame: &Frame, lang: Lang) -> String {
+/*>>describe_leadership*/ pub fn leadership(frame: &Frame, lang: Lang) -> String {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let Some(leader) = frame.leader() else {
         return lang
@@ -52,7 +52,7 @@ pub fn leadership(frame: &Frame, lang: Lang) -> String {
 }
 
 /// Describes the effect of a control node's crash on the remaining nodes.
-pub fn after_crash(frame: &Frame, lang: Lang) -> String {
+/*>>describe_crash_effect*/ pub fn after_crash(frame: &Frame, lang: Lang) -> String {
     let text = match effective_leader(frame) {
         Some(_) if is_leased(&frame.view) => Text::CaptionCrashedOther,
         Some(_) => Text::CaptionCrashedFollower,
@@ -63,7 +63,7 @@ pub fn after_crash(frame: &Frame, lang: Lang) -> String {
 }
 
 /// Describes how many workers are busy or down. Returns `None` if there are fewer than two workers.
-pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
+/*>>describe_worker_status*/ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
     let members = || view.workers.iter().filter(|worker| worker.health != Health::Removed);
     let down = || members().filter(|worker| worker.health == Health::Crashed);
     let total = members().count();
@@ -79,7 +79,7 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
 
 /// Describes the violated safety property and how it was violated, or returns `None` if there is no
 /// violation.
-pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
+/*>>describe_current_violation*/ pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
     let property =
         Vocabulary::from_view(&frame.view, lang).translate(invariant_text(violation.invariant));

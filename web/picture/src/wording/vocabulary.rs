@@ -18,18 +18,18 @@ pub struct Vocabulary {
     pub lang: Lang,
     numbering: Numbering,
     /// The protocol's English word for a leadership period, or `None` to keep "term".
-    period: Option<&'static str>,
+    /*>>term_word*/ period: Option<&'static str>,
     /// The protocol's names for a leader and a follower, if it has its own.
-    roles: Option<[&'static str; 2]>,
+    /*>>role_names*/ roles: Option<[&'static str; 2]>,
 }
 
 /// Returns the descriptive profile of the run's consensus protocol.
-pub fn profile(view: &View) -> Option<&'static Profile> {
+/*>>protocol_profile*/ pub fn profile(view: &View) -> Option<&'static Profile> {
     consensus::profile(view.protocol?.key)
 }
 
 /// Returns the ordinal number of `term`, which determines its colour.
-pub fn ordinal(view: &View, term: Term) -> u64 {
+/*>>term_ordinal*/ pub fn ordinal(view: &View, term: Term) -> u64 {
     view.protocol.map_or(term.0, |protocol| protocol.numbering.ordinal(term))
 }
 
@@ -39,8 +39,8 @@ impl Vocabulary {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
         let terminology =
             profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
-        let period = terminology.map(|names| names[0]);
-        let roles = terminology.map(|names| [names[1], names[2]]);
+        let period = terminology.map(|&[term_word, ..]| term_word);
+        let roles = terminology.map(|&[_, leader, follower, ..]| [leader, follower]);
         Self {
             lang,
             numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(),
@@ -55,7 +55,7 @@ impl Vocabulary {
     }
 
     /// Returns the ordinal number of `term`, which determines its colour.
-    pub fn ordinal(self, term: Term) -> u64 {
+    /*>>term_ordinal*/ pub fn ordinal(self, term: Term) -> u64 {
         self.numbering.ordinal(term)
     }
 
@@ -71,7 +71,7 @@ impl Vocabulary {
     }
 
     /// Replaces "term" in `text` with the protocol's word for it.
-    pub fn reword(self, text: &'static str) -> Cow<'static, str> {
+    /*>>substitute_term_word*/ pub fn reword(self, text: &'static str) -> Cow<'static, str> {
         self.period
             .map_or(text.into(), |period| replace_term(text, phrase(self.lang, period)).into())
     }
@@ -118,7 +118,7 @@ pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
 
 /// Describes the decision in `note`, made by the control node `node`, and its reason, without a
 /// full stop.
-pub fn reason(frame: &Frame, lang: Lang, node: ReplicaId, note: &AnyNote) -> String {
+/*>>describe_protocol_decision*/ pub fn reason(frame: &Frame, lang: Lang, node: ReplicaId, note: &AnyNote) -> String {
     let template =
         frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
     let fields = note.fields().into_iter().chain([("node", node.into())]);
@@ -128,11 +128,11 @@ pub fn reason(frame: &Frame, lang: Lang, node: ReplicaId, note: &AnyNote) -> Str
 }
 
 /// Returns the question that describes the protocol rule that the run deliberately breaks, if any.
-pub fn mistake_question(view: &View, lang: Lang) -> Option<&'static str> {
+/*>>broken_rule_question*/ pub fn mistake_question(view: &View, lang: Lang) -> Option<&'static str> {
     question(view, lang, view.protocol?.mistake?)
 }
 
-fn question(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
+/*>>question_for_rule*/ fn question(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
     Some(phrase(lang, profile(view)?.mistakes.iter().find(|mistake| mistake.key == key)?.question))
 }
 

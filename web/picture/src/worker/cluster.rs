@@ -8,7 +8,7 @@ use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, R
 
 /// A request about a Kubernetes cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Question {
+/*>>ClusterQuestion*/ pub enum Question {
     /// Loads the example cluster.
     ReadExample,
     /// Loads the cluster encoded in the given link.
@@ -33,7 +33,7 @@ pub enum Question {
 
 /// The worker's answer to a [`Question`].
 #[derive(Debug, Serialize, Deserialize)]
-pub enum Answer {
+/*>>ClusterAnswer*/ pub enum Answer {
     /// An overview of the cluster that was loaded.
     Read(Overview),
     /// The explanation of why a pod is pending.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
-struct Parts {
+/*>>EncodedContents*/ struct Parts {
     /// The scenario as JSON, without its listed tasks.
     scenario: String,
     /// The listed tasks of each workload source.
