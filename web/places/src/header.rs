@@ -37,7 +37,7 @@ pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) 
 }
 
 /// Returns the search button, which is invisible until `header.js` has run.
-pub fn search(language: Language) -> Node {
+/*>>search_button*/ pub fn search(language: Language) -> Node {
     let magnifier = Node::text("path", &[("d", "M10.2 10.2a4.5 4.5 0 1 1 .1-.1l4.2 4.4")], "");
     let label = Node::text("span", &[], language.pick("Search", "搜索"));
     let attributes = [

@@ -71,7 +71,7 @@ impl SiteSection {
 
     /// Returns the section's URL relative to the site's root. The two applications have one page
     /// for both languages.
-    pub fn address(self, language: Language) -> String {
+    /*>>relative_url*/ pub fn address(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",
             _ => language.pick("/en/index.html", "/zh/index.html"),

@@ -6,7 +6,7 @@ use switchyard_diagram::escaped;
 
 /// An element with its text, which follows its children.
 #[derive(Clone, Debug)]
-pub struct Node {
+/*>>HtmlNode*/ pub struct Node {
     tag: &'static str,
     attributes: Vec<(&'static str, String)>,
     children: Vec<Node>,
@@ -24,7 +24,7 @@ impl Node {
         Self { tag, attributes, children, text: "" }
     }
 
-    pub(crate) fn text(
+    /*>>with_text*/ pub(crate) fn text(
         tag: &'static str,
         attributes: &[(&'static str, &str)],
         text: &'static str,
@@ -34,7 +34,7 @@ impl Node {
 
     /// Converts the tree to Yew's virtual DOM.
     #[cfg(feature = "yew")]
-    pub fn view(self) -> yew::Html {
+    /*>>into_yew_html*/ pub fn view(self) -> yew::Html {
         let mut tag = yew::virtual_dom::VTag::new(self.tag);
         for (name, value) in self.attributes {
             tag.add_attribute(name, value);

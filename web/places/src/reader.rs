@@ -6,14 +6,14 @@
 use crate::SiteSection;
 
 /// The top-level keys of experiments.
-const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
+/*>>EXPERIMENT_KEYS*/ const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
 /// The top-level keys of scenarios, which both programs read.
-const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
+/*>>SCENARIO_KEYS*/ const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
 /// The top-level keys of Kubernetes objects and of Compose files.
-const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
+/*>>DEPLOYMENT_KEYS*/ const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
 /// Markers, without whitespace, of the files that Jepsen, Elle, porcupine, ShiViz, OpenTelemetry,
 /// Jaeger and `switchyard test` write.
-const RECORDED: [&str; 6] = [
+/*>>RECORDING_MARKERS*/ const RECORDED: [&str; 6] = [
     "{\"switchyard_recording\":",
     ":invoke",
     "\"type\":\"invoke\"",
@@ -22,12 +22,13 @@ const RECORDED: [&str; 6] = [
     "\"traceID\":",
 ];
 /// Markers, without whitespace, of the output of `kubectl -o json` and WfCommons.
-const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
+/*>>WORKLOAD_MARKERS*/ const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
 impl SiteSection {
     /// Returns the application that reads a file with this `name` and these first bytes, or `None`
     /// if both do or the format is unknown.
     pub fn for_file(name: &str, head: &[u8]) -> Option<Self> {
+        // The first signature is that of gzip.
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
             return Some(Self::Playground);
         }
@@ -44,19 +45,19 @@ impl SiteSection {
             lines().any(|line| line.split_once(':').is_some_and(|(key, _)| keys.contains(&key)))
         };
         let compact: String = lines().flat_map(str::split_whitespace).collect();
-        let has = |markers: &[&str]| markers.iter().any(|marker| compact.contains(marker));
+        let has_marker = |markers: &[&str]| markers.iter().any(|marker| compact.contains(marker));
         let first = lines().next()?.to_ascii_lowercase();
         if has_key(&EXPERIMENT) {
             Some(Self::Laboratory)
-        } else if has_key(&SCENARIO) || has(&["\"nodes\":["]) {
+        } else if has_key(&SCENARIO) || has_marker(&["\"nodes\":["]) {
             None
         } else if has_key(&DEPLOYMENT)
-            || has(&WORKLOAD)
-            || has(&["digraph"]) && has(&["->"])
+            || has_marker(&WORKLOAD)
+            || has_marker(&["digraph"]) && has_marker(&["->"])
             || name.to_ascii_lowercase().ends_with(".swf")
         {
             Some(Self::Playground)
-        } else if has(&RECORDED) || lines().take(4).any(has_vector_clock) {
+        } else if has_marker(&RECORDED) || lines().take(4).any(has_vector_clock) {
             Some(Self::Laboratory)
         } else {
             section_for_table(&first)
@@ -71,21 +72,21 @@ fn has_vector_clock(line: &str) -> bool {
 
 /// Returns the application for a table with this header row.
 fn section_for_table(header: &str) -> Option<SiteSection> {
-    let has = |names: &[&str]| {
+    let has_column = |names: &[&str]| {
         header.split([',', ';', '\t']).any(|cell| names.contains(&cell.trim_matches([' ', '"'])))
     };
-    if has(&["client", "process", "thread", "session"]) && has(&["operation", "op", "f", "action"])
+    if has_column(&["client", "process", "thread", "session"]) && has_column(&["operation", "op", "f", "action"])
     {
         return Some(SiteSection::Laboratory);
     }
-    has(&["arrival", "burst", "work"]).then_some(SiteSection::Playground)
+    has_column(&["arrival", "burst", "work"]).then_some(SiteSection::Playground)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn reader(text: &str) -> Option<SiteSection> {
+    /*>>section_for_text*/ fn reader(text: &str) -> Option<SiteSection> {
         SiteSection::for_file("file", text.as_bytes())
     }
 
