@@ -38,7 +38,7 @@ pub struct Book {
     /// The folder of the book's Markdown sources, relative to the `static` folder.
     pub source_folder: &'static str,
     /// Loads the chapters in a language, with placeholders for simulation results still unexpanded.
-    pub chapters: fn(Lang, &RunCache) -> Result<Chapters>,
+    /*>>load_chapters*/ pub chapters: fn(Lang, &RunCache) -> Result<Chapters>,
     /// Whether to also generate a single page for printing.
     pub is_printable: bool,
     /// The template strings specific to this book.
@@ -64,7 +64,7 @@ impl Book {
     }
 
     /// Creates a run cache for this book's scenarios and the built-in ones.
-    pub fn runs(&self) -> RunCache {
+    /*>>new_run_cache*/ pub fn runs(&self) -> RunCache {
         RunCache::new(static_folder().join(self.source_folder).join("scenarios"))
     }
 
@@ -86,7 +86,7 @@ pub fn read_chapters(folder: &str, lang: Lang) -> Result<Chapters> {
 }
 
 /// Returns the folder name for a language.
-pub fn folder_of(lang: Lang) -> &'static str {
+/*>>language_folder*/ pub fn folder_of(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(candidate, _)| *candidate == lang).map_or("en", |(_, folder)| folder)
 }
 
@@ -201,7 +201,7 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
 ///
 /// # Errors
 /// Returns an error if one of the files cannot be read.
-pub fn style(extra_file: &str) -> Result<String> {
+/*>>page_css*/ pub fn style(extra_file: &str) -> Result<String> {
     ["styles/tokens.css", "header/header.css", "styles/pages.css", extra_file]
         .map(read_static)
         .into_iter()
@@ -289,7 +289,7 @@ fn render(
 }
 
 /// Returns a chapter's file name without its extension.
-fn stem(chapter: &Chapter) -> String {
+/*>>chapter_stem*/ fn stem(chapter: &Chapter) -> String {
     chapter
         .path
         .as_ref()
@@ -300,7 +300,7 @@ fn stem(chapter: &Chapter) -> String {
 }
 
 /// Deletes everything from mdBook's output except the pages.
-fn prune(out: &Path) -> Result<()> {
+/*>>delete_non_pages*/ fn prune(out: &Path) -> Result<()> {
     for entry in fs::read_dir(out)? {
         let path = entry?.path();
         let is_page = path.extension().is_some_and(|extension| extension == "html")
@@ -316,7 +316,7 @@ fn prune(out: &Path) -> Result<()> {
 
 /// Fills the template placeholders of every page (translations, asset names and the table of
 /// contents) and writes the search data.
-fn finish(
+/*>>postprocess_pages*/ fn finish(
     book: &Book,
     out: &Path,
     rendered: &Chapters,

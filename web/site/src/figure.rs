@@ -80,7 +80,7 @@ fn parse_url(text: &str) -> Result<String, String> {
 }
 
 /// Draws the figure and writes it to the output file or to standard output.
-pub fn figure(options: &Options) -> Result<()> {
+/*>>export_figure*/ pub fn figure(options: &Options) -> Result<()> {
     let loaded = source::find(&options.source)?;
     for note in &loaded.notes {
         writeln!(io::stderr(), "note: {note}")?;

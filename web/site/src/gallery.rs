@@ -103,7 +103,7 @@ pub fn build(out: &Path) -> Result<()> {
 ///
 /// # Errors
 /// Returns an error if a sample is not a built-in scenario.
-pub fn samples(lang: Lang) -> Result<String> {
+/*>>sample_cards_html*/ pub fn samples(lang: Lang) -> Result<String> {
     let cards = card::SAMPLES.map(|key| Card::from_scenario(key, lang));
     Ok(list(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
 }
@@ -129,7 +129,7 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
     )
 }
 
-fn list(cards: &[Card], lang: Lang) -> String {
+/*>>card_list_html*/ fn list(cards: &[Card], lang: Lang) -> String {
     let thumbnails = format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), folder_of(lang));
     format!(
         "<ul class=\"cards\">{}</ul>",
@@ -137,7 +137,7 @@ fn list(cards: &[Card], lang: Lang) -> String {
     )
 }
 
-fn tools(lang: Lang) -> [Value; 3] {
+/*>>tool_search_entries*/ fn tools(lang: Lang) -> [Value; 3] {
     TOOLS.map(|(address, keywords, translations)| {
         let [page, text] = translations.map(|[english, chinese]| lang.pick(english, chinese));
         let href = format!("../../{address}");

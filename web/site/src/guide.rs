@@ -39,7 +39,7 @@ pub const BOOK: Book = Book {
 
 /// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class
 /// table. Their scripts import each other, so the file names are not hashed.
-const TOOLS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
+/*>>TOOL_FOLDERS*/ const TOOLS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// Copies the scripts and style sheets of [`TOOLS`] to the top of the site at `out`.
 ///
@@ -143,7 +143,7 @@ fn shortcut_table(lang: Lang) -> String {
 }
 
 /// Returns an HTML table of the exercises with their lessons, goals and allowed inputs.
-fn exercises(lang: Lang) -> Result<String> {
+/*>>exercise_table*/ fn exercises(lang: Lang) -> Result<String> {
     let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let head = [
         lang.pick("Exercise", "练习"),

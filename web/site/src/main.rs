@@ -44,7 +44,7 @@ enum Command {
 
 /// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so
 /// that they can be previewed.
-fn lessons(keys: &[String], out: &Path) -> Result<()> {
+/*>>check_and_preview_lessons*/ fn lessons(keys: &[String], out: &Path) -> Result<()> {
     let mut problems = Vec::new();
     for key in keys {
         problems.extend(lint::problems(key)?);

@@ -44,11 +44,11 @@ pub const BOOK: Book = Book {
 };
 
 /// The note on a chapter that the Chinese book shows in English.
-const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
+/*>>ENGLISH_ONLY_NOTE*/ const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
 /// The folders of the example nodes, and the file extensions to copy from each.
-const NODES: [(&str, &str); 5] =
+/*>>EXAMPLE_NODE_SOURCES*/ const NODES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
 /// Copies the plot and the example nodes into the site at `out`, next to the manual's language
@@ -75,9 +75,10 @@ pub fn copy_files(out: &Path) -> Result<()> {
 }
 
 /// Returns the Markdown `table` of example nodes with links to their source files.
-fn nodes(table: &str, lang: Lang) -> String {
+/*>>link_example_nodes*/ fn nodes(table: &str, lang: Lang) -> String {
     let row = |row: &str| {
         let mut cells: Vec<_> = row.split(" | ").map(str::to_owned).collect();
+        // The second and third columns name the correct and the faulty example.
         for cell in cells.iter_mut().skip(1).take(2).filter(|cell| cell.starts_with('`')) {
             let name = cell.trim_matches('`');
             *cell = format!(

@@ -41,7 +41,7 @@ pub const BOOK: Book = Book {
 };
 
 /// The marker in an overview that is replaced by the family's table of policies.
-const ENTRIES: &str = "{{entries}}";
+/*>>POLICY_TABLE_MARKER*/ const ENTRIES: &str = "{{entries}}";
 
 fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut book = read_chapters(BOOK.source_folder, lang)?;
@@ -60,7 +60,7 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
 
 /// Adds the policy table and a subchapter per policy to a family's overview. Leaves the index page
 /// unchanged.
-fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -> Result<()> {
+/*>>add_policy_pages*/ fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -> Result<()> {
     let file = chapter.path.clone().unwrap_or_default();
     let key = file.file_stem().unwrap_or_default().to_string_lossy();
     let Some(family) = FAMILIES.iter().find(|family| family.name == key) else {
@@ -83,6 +83,6 @@ fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -
 }
 
 /// Returns all policies, with their names and summaries in `lang`.
-pub fn policies(lang: Lang) -> Vec<Policy> {
+/*>>all_policies*/ pub fn policies(lang: Lang) -> Vec<Policy> {
     FAMILIES.iter().flat_map(|family| (family.policies)(lang)).collect()
 }

@@ -18,7 +18,7 @@ pub struct RunSource {
 }
 
 /// Loads the run named by `source`: a link, a file path or the key of a built-in scenario.
-pub fn find(source: &str) -> Result<RunSource> {
+/*>>load_run*/ pub fn find(source: &str) -> Result<RunSource> {
     let from_scenario =
         |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
     if link::is_link(source) {

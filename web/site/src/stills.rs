@@ -11,7 +11,7 @@ use switchyard_picture::still::{Kind, Request, draw};
 use switchyard_picture::subject::Picture;
 
 /// The latest time that is drawn. Every scenario has some activity by then.
-const LATEST: Time = Time(12_500_000);
+/*>>LATEST_STILL_TIME*/ const LATEST: Time = Time(12_500_000);
 
 /// Writes the images of every built-in scenario into `folder`.
 ///

@@ -8,7 +8,7 @@ pub const PRINT_LINK: &str = "<a class=\"print\" href=\"print.html\">[[print]]</
 
 /// Returns the chapters as an HTML list of links. Only the branch that contains the current page,
 /// `file`, lists its subchapters.
-pub fn list(items: &[BookItem], file: &str) -> String {
+/*>>toc_html*/ pub fn list(items: &[BookItem], file: &str) -> String {
     let chapter_item = |chapter: &Chapter| {
         let href = address(chapter);
         let current = if href == file { " aria-current=\"page\"" } else { "" };
@@ -37,6 +37,6 @@ pub fn chapters(items: &[BookItem]) -> impl Iterator<Item = &Chapter> {
 }
 
 /// Returns the file name of a chapter's page.
-pub fn address(chapter: &Chapter) -> String {
+/*>>page_file_name*/ pub fn address(chapter: &Chapter) -> String {
     format!("{}.html", super::stem(chapter))
 }

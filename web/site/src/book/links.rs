@@ -10,7 +10,7 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
 /// Returns the `markdown` of a chapter with its links rewritten for the site. mdBook then turns
 /// `.md` into `.html`.
-pub fn to_site(book: &Book, markdown: &str) -> String {
+/*>>rewrite_for_site*/ pub fn to_site(book: &Book, markdown: &str) -> String {
     let mut out = String::new();
     let mut copied = 0;
     for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter()
@@ -27,7 +27,7 @@ pub fn to_site(book: &Book, markdown: &str) -> String {
 }
 
 /// Returns a link's target relative to the site root, or `None` if it needs no rewriting.
-fn address(book: &Book, target: &str, title: &str) -> Option<String> {
+/*>>site_path*/ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
     if target.contains(':') {
         return None;
     }
@@ -44,7 +44,7 @@ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
 
 /// Makes `address` relative to the pages of `book`. Links within the book keep the reader's
 /// language, since even an English-only chapter has a page in both.
-fn relative(book: &Book, address: &str) -> String {
+/*>>relative_to_book*/ fn relative(book: &Book, address: &str) -> String {
     let path_in_book = address.strip_prefix(book.section.folder());
     let page =
         path_in_book.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));

@@ -5,7 +5,7 @@ use crate::learn::figure;
 /// Returns `page` prepared for print. Each figure keeps only the wide image of its first variant,
 /// since variants cannot be switched on paper. Playground links are removed, as they are the
 /// largest part of a page.
-pub fn page(page: &str) -> String {
+/*>>prepare_for_print*/ pub fn page(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");
     let page = dedup_run_links(&page);

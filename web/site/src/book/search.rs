@@ -14,14 +14,14 @@ pub struct Section {
     pub href: String,
     /// The title of the page that contains the section.
     pub page: String,
-    /// The section's heading. Empty for the text before the first heading.
+    /// The section's heading. Empty for the text before the first `<h2>`.
     pub title: String,
     /// The section's plain text.
     pub text: String,
 }
 
 /// Splits a page into sections at its `<h2>` headings.
-pub fn sections(file: &str, html: &str) -> Vec<Section> {
+/*>>extract_search_sections*/ pub fn sections(file: &str, html: &str) -> Vec<Section> {
     let main = html.split_once("<main").map_or(html, |(_, rest)| rest);
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);
     let main = main.split_once('>').map_or(main, |(_, rest)| rest);

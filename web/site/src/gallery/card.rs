@@ -13,7 +13,7 @@ use switchyard_picture::text::{
 use switchyard_places::SiteSection;
 
 /// The recommended starting scenarios. All but the first also appear under their own topics.
-pub const SAMPLES: [&str; 8] = [
+/*>>SAMPLE_SCENARIOS*/ pub const SAMPLES: [&str; 8] = [
     "playground",
     "paxos-duel",
     "detect-swim",
@@ -112,7 +112,7 @@ impl Card {
     }
 
     /// Returns the URL that opens this card, relative to the site root.
-    pub fn address(&self) -> String {
+    /*>>relative_url*/ pub fn address(&self) -> String {
         format!("{}/#{}", self.section.folder(), self.key)
     }
 

@@ -11,7 +11,7 @@ use switchyard_picture::text::{Lang, Text, scenario_headline};
 
 /// Returns each scenario's headline by key, followed by the main button's label if that button
 /// crashes the leader.
-pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
+/*>>by_scenario_key*/ pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
     let entry = |key: &'static str| {
         let scenario =
             builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;

@@ -99,8 +99,8 @@ impl RelatedPages {
     /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose
     /// reference page demonstrates this scenario, then the first in the families relevant to its
     /// picture. A default policy counts only if the picture illustrates that very decision.
-    fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
-        let (families, default): (&[&str], _) = match PictureKind::from_scenario(scenario) {
+    /*>>main_policy*/ fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
+        let (families, fallback_family): (&[&str], _) = match PictureKind::from_scenario(scenario) {
             PictureKind::Queue => (&["predict", "queue"], "queue"),
             PictureKind::Balance => (&["heal", "balance"], "balance"),
             PictureKind::Ring if scenario.data.is_none() => (&["balance"], ""),
@@ -124,10 +124,10 @@ impl RelatedPages {
             .find(is_demonstrated)
             .or_else(demonstrated)
             .or_else(|| chosen().next())
-            .or_else(|| in_family(default).next()))
+            .or_else(|| in_family(fallback_family).next()))
     }
 
-    fn lesson(&self, lesson: &Lesson) -> Link {
+    /*>>lesson_link*/ fn lesson(&self, lesson: &Lesson) -> Link {
         self.link(
             SiteSection::Lessons,
             &lesson.file,

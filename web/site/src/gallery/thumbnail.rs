@@ -25,7 +25,7 @@ const DIAGRAM_WIDTH: u32 = 480;
 const THREADS: usize = 4;
 
 /// Returns the file name of a thumbnail.
-pub fn file(section: SiteSection, key: &str) -> String {
+/*>>file_name*/ pub fn file(section: SiteSection, key: &str) -> String {
     format!("{}-{key}.svg", section.folder())
 }
 

@@ -11,15 +11,15 @@ use anyhow::Result;
 use switchyard_picture::text::Lang;
 
 /// The tag name of the figure element.
-pub const FIGURE: &str = "switchyard-figure";
+/*>>FIGURE_TAG*/ pub const FIGURE: &str = "switchyard-figure";
 
 /// A function that renders an element as HTML. The `&str` is an ID that distinguishes the figure's
 /// controls from those of other figures.
-type Writer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
+/*>>FigureRenderer*/ type Writer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
 /// The figure tags and their renderers. [`FIGURE`] comes first, because the others may emit that
 /// tag.
-pub const FIGURES: &[(&str, Writer)] = &[
+/*>>FIGURE_RENDERERS*/ pub const FIGURES: &[(&str, Writer)] = &[
     (FIGURE, figure::html),
     (curve::ELEMENT, |element, _, runs, lang| curve::html(element, runs, lang)),
     (history::ELEMENT, |element, figure_id, _, lang| history::html(element, figure_id, lang)),
@@ -30,7 +30,7 @@ pub const FIGURES: &[(&str, Writer)] = &[
 ///
 /// # Errors
 /// Returns an error if any part cannot be parsed or rendered.
-pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
+/*>>expand_chapter*/ pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let (markdown, snippets) = mask_code(markdown);
     let mut count = 0;
     let mut next_figure_id = || {

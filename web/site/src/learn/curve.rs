@@ -18,7 +18,7 @@ use exmex::Express as _;
 use switchyard_picture::text::Lang;
 
 /// The name of the element.
-pub const ELEMENT: &str = "curve-figure";
+/*>>TAG_NAME*/ pub const ELEMENT: &str = "curve-figure";
 const ATTRIBUTES: [&str; 14] = [
     "scenario", "set", "knob", "values", "x", "y", "lines", "formula", "range", "names", "x-label",
     "y-label", "x-format", "y-format",
@@ -136,7 +136,7 @@ mod tests {
     use crate::learn::lessons_folder;
 
     /// Formats the first and last point of each series.
-    fn ends(attributes: &str) -> Result<String> {
+    /*>>series_endpoints*/ fn ends(attributes: &str) -> Result<String> {
         let runs = RunCache::new(lessons_folder().join("scenarios"));
         replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
             let ends = |series: &Series| {

@@ -14,7 +14,7 @@ pub struct Element<'a> {
 
 impl<'a> Element<'a> {
     /// Returns an attribute's value, or an empty string if it is absent.
-    pub fn get(&self, name: &str) -> &'a str {
+    /*>>attribute*/ pub fn get(&self, name: &str) -> &'a str {
         self.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value)
     }
 
@@ -41,7 +41,7 @@ impl<'a> Element<'a> {
 ///
 /// # Errors
 /// Returns an error if an element is unclosed or malformed, or if `render` fails.
-pub fn replace(
+/*>>replace_elements*/ pub fn replace(
     text: &str,
     name: &str,
     mut render: impl FnMut(&Element<'_>) -> Result<String>,

@@ -20,13 +20,13 @@ pub struct ExerciseSpec {
 }
 
 /// Loads an exercise from its file, so that it need not be compiled into the program.
-fn assignment(key: &str) -> Result<Assignment> {
+/*>>load_assignment*/ fn assignment(key: &str) -> Result<Assignment> {
     let text = fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml")))
         .context("there is no file")?;
     Assignment::parse(&text).map_err(Error::msg)
 }
 
-/// Replays the exercise of a lesson with its scripted solution, and with no input.
+/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle, evaluates every combination of its options instead.
 ///
 /// # Errors
 /// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing

@@ -6,10 +6,7 @@
 //! one still per value, selected by radio buttons. This works without JavaScript; with it, the
 //! element becomes interactive. Every still links to the same run and time in the playground.
 //!
-//! `show` lists metrics measured at the end of the run, and `labels` gives their labels. `names`
-//! overrides the display names of the values. `from` makes the interactive figure play from that
-//! time to the still's. `slider` makes the page's script show the values as a slider. `steps` and
-//! `says` make the buttons select times in a single run, each with a caption.
+//! `show` lists metrics, measured at the end of the run or at the time after an `@`, and `labels` gives their labels. `names` overrides the display names of the values. `from` makes the interactive figure play from that time to the still's. `slider` makes the page's script show the values as a slider. `steps` and `says` make the buttons select times in a single run, each with a caption.
 
 use super::element::{Element, escaped};
 use super::funnel;
@@ -35,7 +32,7 @@ const ATTRIBUTES: [&str; 15] = [
 ];
 /// Maximum number of values of a knob, limited by the variants that the style sheet can switch
 /// between.
-pub const VALUES_MAX: usize = 6;
+/*>>VARIANTS_MAX*/ pub const VALUES_MAX: usize = 6;
 /// Number of events listed in a transcript.
 const TRANSCRIPT_EVENTS: usize = 6;
 
@@ -45,7 +42,7 @@ pub const WIDE_WIDTH: u32 = 800;
 const NARROW_WIDTH: u32 = 480;
 /// Width of stills for phones, used for topic pictures and diagrams, whose layout adapts to it.
 pub const PHONE_WIDTH: u32 = 380;
-/// Wall-clock duration of playback from a figure's `from` time, in microseconds.
+/// Minimum wall-clock duration of playback from a figure's `from` time, in microseconds, as far as the slowest speed allows.
 const PLAYBACK_US: u64 = 12_000_000;
 
 /// Renders each of `views` at time `at`, once at `wide_width` pixels and once for narrow screens.
@@ -53,7 +50,7 @@ const PLAYBACK_US: u64 = 12_000_000;
 ///
 /// # Errors
 /// Returns an error if a view is unknown.
-pub fn stills(
+/*>>render_stills*/ pub fn stills(
     player: &mut Player,
     at: Time,
     views: &str,
@@ -95,7 +92,7 @@ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
 
 /// Converts view names to those of the interactive figure, which shows the stage and one panel. The
 /// funnel is omitted, as it is displayed separately.
-pub(super) fn live_views(views: &str) -> String {
+/*>>interactive_view_names*/ pub(super) fn live_views(views: &str) -> String {
     let views = views.split_whitespace().filter(|view| *view != "funnel");
     views.map(|view| if view == "charts" { "metrics" } else { view }).collect::<Vec<_>>().join(" ")
 }
@@ -163,7 +160,7 @@ fn run_of(element: &Element<'_>) -> Result<RunSpec> {
 }
 
 /// Returns a variant for each value of the knob, or a single variant if there is no knob.
-fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
+/*>>knob_variants*/ fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
     let run = run_of(element)?;
     let at = parse_time(element.get("at"))?;
     let knob = element.get("knob");
@@ -189,7 +186,7 @@ fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
 }
 
 /// Returns a variant for each time in the `steps` attribute.
-fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
+/*>>step_variants*/ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
     element.check_attributes(&["scenario", "set", "views", "width", "steps", "says"])?;
     let times: Vec<_> = split_list(element.get("steps")).map(parse_time).collect::<Result<_>>()?;
     let run = run_of(element)?;
@@ -208,7 +205,7 @@ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
 }
 
 /// Returns one radio button of the figure `figure_id`.
-pub(super) fn knob_button(figure_id: &str, number: usize, name: &str) -> String {
+/*>>variant_radio_button*/ pub(super) fn knob_button(figure_id: &str, number: usize, name: &str) -> String {
     let checked = if number == 0 { " checked" } else { "" };
     let name = escaped(name);
     format!(
@@ -217,7 +214,7 @@ pub(super) fn knob_button(figure_id: &str, number: usize, name: &str) -> String 
 }
 
 /// Wraps `stills` in a `<figure>`, between the radio buttons in `choices` and the caption.
-pub(super) fn figure_frame(
+/*>>wrap_in_figure*/ pub(super) fn figure_frame(
     element: &Element<'_>,
     choices: &str,
     stills: &str,
@@ -247,7 +244,7 @@ pub(super) fn figure_frame(
 }
 
 /// Returns a variant's playground URL, and its stills followed by their transcript.
-fn picture(
+/*>>render_variant*/ fn picture(
     element: &Element<'_>,
     variant: &Variant<'_>,
     runs: &RunCache,
@@ -272,10 +269,10 @@ fn picture(
 }
 
 /// The playground's URL. `[[root]]` is later replaced by the relative path of the site root.
-pub const PLAYGROUND: &str = "[[root]]play/";
+/*>>PLAYGROUND_URL*/ pub const PLAYGROUND: &str = "[[root]]play/";
 
 /// Returns the playground URL of `session` at time `at`.
-pub fn address(session: &Session, at: Time) -> String {
+/*>>playground_url_at*/ pub fn address(session: &Session, at: Time) -> String {
     format!(
         "{PLAYGROUND}#{}",
         link::RunLink::from_branch(session, at, Some(session.fingerprint().value())).encode()

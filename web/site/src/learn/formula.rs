@@ -43,7 +43,7 @@ pub fn typeset(markdown: &str) -> Result<String> {
 ///
 /// # Errors
 /// Returns an error if a delimiter is unclosed or `render` fails.
-pub fn replace(
+/*>>replace_formulas*/ pub fn replace(
     markdown: &str,
     mut render: impl FnMut(&str, MathDisplay) -> Result<String>,
 ) -> Result<String> {

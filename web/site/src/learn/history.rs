@@ -22,7 +22,7 @@ use case::{Case, Source};
 use switchyard_picture::text::Lang;
 
 /// The name of the element.
-pub const ELEMENT: &str = "history-figure";
+/*>>TAG_NAME*/ pub const ELEMENT: &str = "history-figure";
 const ATTRIBUTES: [&str; 8] =
     ["history", "values", "consistency", "holds", "view", "steps", "label", "names"];
 
@@ -68,7 +68,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
     Ok(figure_frame(element, &choices, &stills, lang))
 }
 
-fn variant(case: &Case, is_interactive: bool, lang: Lang) -> String {
+/*>>variant_html*/ fn variant(case: &Case, is_interactive: bool, lang: Lang) -> String {
     let still =
         case.verdict(lang) + &case.stills(lang) + &case.reasons(lang) + &case.transcript(lang);
     let Some(link) = &case.link else { return still };

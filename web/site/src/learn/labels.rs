@@ -13,11 +13,11 @@ use switchyard_picture::text::{Lang, policy_name};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UiText {
     /// The legend of a figure's parameter control.
-    Knob,
+    /*>>ParameterLegend*/ Knob,
     /// The label before the step numbers.
     Step,
     /// The link below a figure.
-    Open,
+    /*>>OpenInPlayground*/ Open,
     /// The heading of the list of recent events.
     Transcript,
     /// The heading of a question.
@@ -29,11 +29,11 @@ pub enum UiText {
     /// The label before the correct choice.
     Answer,
     /// The heading of an answer's explanation.
-    Why,
+    /*>>ExplanationHeading*/ Why,
     /// The heading of an exercise.
     Exercise,
     /// The label before a completion code.
-    Code,
+    /*>>CompletionCode*/ Code,
 }
 
 impl UiText {
@@ -57,7 +57,7 @@ impl UiText {
 }
 
 /// Returns the display name of `value` for the scenario setting at `path`.
-pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
+/*>>setting_value_label*/ pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
     let key = value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim();
     let to_owned = |found: Option<&'static str>| found.map(str::to_owned);
     let named = match path {

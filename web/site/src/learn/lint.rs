@@ -13,9 +13,9 @@ use std::fs;
 use switchyard_picture::text::Lang;
 
 /// The placeholder for a figure, question or exercise in a lesson's outline.
-const PICTURE: &str = "\u{e002}";
+/*>>FIGURE_PLACEHOLDER*/ const PICTURE: &str = "\u{e002}";
 /// The figure attributes that hold prose and so differ between languages.
-const TRANSLATED: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
+/*>>TRANSLATED_ATTRIBUTES*/ const TRANSLATED: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
 /// The largest integer allowed in prose without a `{{...}}` marker.
 const COUNT_MAX: u32 = 20;
 /// The number by which China's graduate entrance exam in computer science is known. It needs no
@@ -51,7 +51,7 @@ fn headings(lang: Lang) -> [&'static str; 3] {
 ///
 /// # Errors
 /// Returns an error if the file cannot be read.
-pub fn markdown(folder: &str, key: &str) -> Result<String> {
+/*>>read_lesson*/ pub fn markdown(folder: &str, key: &str) -> Result<String> {
     fs::read_to_string(lessons_folder().join(folder).join(format!("{key}.md")))
         .with_context(|| format!("{folder}/{key}.md"))
 }
@@ -60,7 +60,7 @@ pub fn markdown(folder: &str, key: &str) -> Result<String> {
 ///
 /// # Errors
 /// Returns an error if the lesson cannot be read or parsed.
-pub fn problems(key: &str) -> Result<Vec<String>> {
+/*>>lint_lesson*/ pub fn problems(key: &str) -> Result<Vec<String>> {
     let mut messages = Vec::new();
     let mut shared = Vec::new();
     for (lang, folder) in LANGUAGES {
@@ -86,7 +86,7 @@ pub fn problems(key: &str) -> Result<Vec<String>> {
 }
 
 /// The parsed structure of a lesson.
-struct Parts {
+/*>>LessonStructure*/ struct Parts {
     /// The language-independent parts of figures, questions and markers, which both translations
     /// must share.
     shared: Vec<String>,
@@ -95,7 +95,7 @@ struct Parts {
     controls: usize,
     /// The ID and the number of choices of each question.
     questions: Vec<(String, usize)>,
-    /// The text with [`PICTURE`] for each figure, and without markers, formulas and code.
+    /// The text with a placeholder for each figure, question and exercise, and without markers, formulas and `text` code blocks.
     outline: String,
     /// The prose inside figures and questions.
     figure_text: String,
@@ -117,7 +117,7 @@ impl Parts {
                 id,
                 scenario,
                 set,
-                at: paragraph,
+                at: asked_at,
                 views,
                 ask: prompt,
                 choices,
@@ -129,7 +129,7 @@ impl Parts {
                 choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
             shared.push(format!(
                 "the question {:?} {criteria:?}",
-                [&id, &scenario, &set, &paragraph, &views, &minimised, &maximised]
+                [&id, &scenario, &set, &asked_at, &views, &minimised, &maximised]
             ));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
@@ -180,6 +180,7 @@ impl Parts {
             .iter()
             .fold(self.outline.clone(), |text, exempt| text.replacen(exempt, "", 1))
             + &self.figure_text;
+        // English is measured in words, and Chinese in CJK ideographs.
         let (length, allowed_length) = match lang {
             Lang::En => (prose.split_whitespace().count(), 600..=1_700),
             Lang::Zh => (
@@ -187,6 +188,7 @@ impl Parts {
                 1_000..=3_400,
             ),
         };
+        // The first two blocks are the title and the lead paragraph.
         let opening = text.split("\n\n").nth(2).and_then(|block| block.split_once("-figure "));
         let opens_with_animation =
             opening.is_some_and(|(name, rest)| name != "<switchyard" || rest.contains("from=\""));

@@ -23,7 +23,7 @@ use switchyard_picture::text::Lang;
 ///
 /// # Errors
 /// Returns an error if a marker cannot be evaluated or a check does not hold.
-pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
+/*>>expand_all*/ pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{") {
@@ -81,7 +81,7 @@ fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     format_value(evaluate(expression.trim_start_matches("= "), runs)?, format, lang)
 }
 
-fn colour(marker: &str) -> Result<String> {
+/*>>expand_ink_marker*/ fn colour(marker: &str) -> Result<String> {
     let (colour, words) = marker.split_once(' ').context("expected ink COLOUR WORDS")?;
     let numbered =
         |kind: &str, count: u8| (0..count).any(|number| colour == format!("{kind}-{number}"));
@@ -135,7 +135,7 @@ fn evaluate(text: &str, runs: &RunCache) -> Result<f64> {
 }
 
 /// Replaces each bracketed term with its value. A term may itself contain bracketed lists.
-fn with_values(text: &str, runs: &RunCache) -> Result<String> {
+/*>>substitute_terms*/ fn with_values(text: &str, runs: &RunCache) -> Result<String> {
     let mut out = String::new();
     let mut depth = 0;
     let mut start = 0;
@@ -244,8 +244,7 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     })
 }
 
-/// Formats a duration given in seconds. Below 1,000 s it is not converted to minutes, as in the
-/// pictures, so that values are easy to compare.
+/// Formats a duration given in seconds. As in the pictures, a duration below 1,000 s is never converted to minutes, so that values are easy to compare.
 fn format_duration(value: f64) -> String {
     if (60.0..1_000.0).contains(&value) {
         format!("{} s", format_decimal(value, 0))
@@ -259,7 +258,7 @@ mod tests {
     use super::*;
     use crate::learn::lessons_folder;
 
-    fn filled(text: &str) -> Result<String> {
+    /*>>expand_in_english*/ fn filled(text: &str) -> Result<String> {
         fill(text, &RunCache::new(lessons_folder().join("scenarios")), Lang::En)
     }
 

@@ -46,7 +46,7 @@ pub struct Question {
     pub scenario: String,
     /// Overrides applied to the scenario.
     #[serde(default)]
-    pub set: String,
+    /*>>overrides*/ pub set: String,
     /// The simulated time at which the run is paused.
     #[serde(default)]
     pub at: String,
@@ -54,7 +54,7 @@ pub struct Question {
     #[serde(default)]
     pub views: String,
     /// The question text.
-    pub ask: String,
+    /*>>prompt*/ pub ask: String,
     /// The possible answers.
     pub choices: Vec<Choice>,
     /// The metric that the correct choice minimises, as a name followed by a format.
@@ -66,7 +66,7 @@ pub struct Question {
     #[serde(rename = "most")]
     pub maximised: String,
     /// The explanation shown with the answer.
-    pub because: String,
+    /*>>explanation*/ pub because: String,
 }
 
 /// One of several answers.
@@ -74,13 +74,13 @@ pub struct Question {
 #[serde(deny_unknown_fields)]
 pub struct Choice {
     /// The answer text.
-    pub say: String,
+    /*>>label*/ pub say: String,
     /// The condition that makes this answer correct if it becomes true first.
     #[serde(default)]
-    pub when: String,
+    /*>>condition*/ pub when: String,
     /// The scenario overrides that this answer represents.
     #[serde(default)]
-    pub set: String,
+    /*>>overrides*/ pub set: String,
 }
 
 /// The computed answer to a question.
@@ -150,7 +150,7 @@ impl Question {
         Ok(solution)
     }
 
-    fn run(&self, choice: &str) -> Result<RunSpec> {
+    /*>>run_spec*/ fn run(&self, choice: &str) -> Result<RunSpec> {
         let mut overrides = parse_overrides(&self.set)?;
         overrides.extend(parse_overrides(choice)?);
         Ok(RunSpec { scenario: self.scenario.clone(), overrides, at: None })
@@ -158,7 +158,7 @@ impl Question {
 
     /// Runs from the question's time until a choice becomes true. Returns the stopped session and
     /// the condition that was hit.
-    fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
+    /*>>run_until_a_choice_holds*/ fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
         let config = runs.config(&self.run("")?)?;
         let claims =
             self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
@@ -337,7 +337,7 @@ pub(super) fn skip_button(lang: Lang) -> String {
 }
 
 /// Renders the choices of question `question_id` as radio buttons.
-pub(super) fn radios<'a>(question_id: &str, choices: impl Iterator<Item = &'a str>) -> String {
+/*>>choice_radio_buttons*/ pub(super) fn radios<'a>(question_id: &str, choices: impl Iterator<Item = &'a str>) -> String {
     let radio = |(number, label): (usize, &str)| {
         let label = escaped(label);
         format!(

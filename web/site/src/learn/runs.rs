@@ -145,7 +145,7 @@ impl RunCache {
     ///
     /// # Errors
     /// Returns an error if the scenario cannot be run.
-    pub fn claims(&self, name: &str) -> Result<Vec<Claim>> {
+    /*>>evaluate_claims*/ pub fn claims(&self, name: &str) -> Result<Vec<Claim>> {
         let run = RunSpec { scenario: name.to_owned(), ..RunSpec::default() };
         let scenario = self.config(&run)?.scenario;
         self.with_world(&run, |world| expect::claims(&scenario, &world.view(), world))

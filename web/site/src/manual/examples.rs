@@ -33,7 +33,7 @@ pub struct Example {
 ///
 /// # Errors
 /// Returns an error if a scenario cannot be read.
-pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
+/*>>best_examples_by_field*/ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
     let built_in = builtin::SCENARIOS
         .iter()
         .map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));

@@ -23,7 +23,7 @@ use switchyard_picture::text::Lang;
 ///
 /// # Errors
 /// Returns an error if `manual/zh/fields.json` cannot be read or parsed.
-pub fn chinese() -> Result<BTreeMap<String, String>> {
+/*>>read_chinese_descriptions*/ pub fn chinese() -> Result<BTreeMap<String, String>> {
     serde_json::from_str(&read_static("manual/zh/fields.json")?).context("manual/zh/fields.json")
 }
 
@@ -44,7 +44,7 @@ pub fn pages(lang: Lang, runs: &RunCache) -> Result<(String, Vec<Chapter>)> {
     Ok((top_level, names.into_iter().map(|(_, page)| writer.page(page)).collect::<Result<_>>()?))
 }
 
-struct Writer {
+/*>>FieldPageWriter*/ struct Writer {
     lang: Lang,
     chinese: BTreeMap<String, String>,
     examples: BTreeMap<String, Example>,
@@ -178,7 +178,7 @@ impl Writer {
     /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each
     /// parent key and field name to the URL of the field's entry, followed by the keys under which
     /// its nested fields are found.
-    fn index(&self) -> String {
+    /*>>field_graph_html*/ fn index(&self) -> String {
         let mut graph = BTreeMap::<String, Map<String, Value>>::new();
         for (section, field) in SECTIONS
             .iter()
@@ -198,7 +198,7 @@ impl Writer {
         format!("<div hidden data-fields=\"{}\"></div>", escaped(&json!(graph).to_string()))
     }
 
-    fn prose(&self, key: &str, english: &str) -> Result<String> {
+    /*>>description_html*/ fn prose(&self, key: &str, english: &str) -> Result<String> {
         let text = if self.lang == Lang::Zh {
             self.chinese.get(key).map_or("", String::as_str)
         } else {
@@ -214,7 +214,7 @@ impl Writer {
 
 /// Returns the English description, dropping its final sentence about the default if the entry's
 /// first line already shows that value.
-pub(super) fn without_default(field: &Field) -> &str {
+/*>>description_without_default*/ pub(super) fn without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
     field
         .description
@@ -224,7 +224,7 @@ pub(super) fn without_default(field: &Field) -> &str {
 }
 
 /// Converts a description to single-line HTML, with backticks marking code.
-fn inline(text: &str) -> String {
+/*>>to_inline_html*/ fn inline(text: &str) -> String {
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => escaped(part),
         _ => format!("<code>{}</code>", escaped(part)),

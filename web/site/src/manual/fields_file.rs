@@ -12,7 +12,7 @@ use std::fs;
 use switchyard::scenario::to_inline_yaml;
 use switchyard_picture::text::Lang;
 
-fn file() -> String {
+/*>>generate_markdown*/ fn file() -> String {
     let mut text = format!(
         "# All scenario fields\n\nGenerated from the schema. [Scenario fields](en/fields.md) explains values, units and \
         overrides.\n\n## Top-level keys\n\n{}",
@@ -82,7 +82,7 @@ fn table(section: &Section) -> String {
 }
 
 /// Returns `summary`, followed by the documented values that `schema` allows.
-fn meaning(summary: &str, schema: &Value) -> String {
+/*>>summary_with_values*/ fn meaning(summary: &str, schema: &Value) -> String {
     let values = values("", schema)
         .into_iter()
         .map(|(_, value, summary)| format!("<br>`{value}` {summary}"));

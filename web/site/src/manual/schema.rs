@@ -7,20 +7,20 @@ use serde_json::Value;
 use std::sync::LazyLock;
 
 /// The key of the scenario itself.
-pub const ROOT: &str = "Scenario";
+/*>>ROOT_TYPE*/ pub const ROOT: &str = "Scenario";
 /// The page of the types that belong to no single top-level field.
 pub const SHARED_PAGE: &str = "shared";
 /// The key of a scripted policy.
-pub const SCRIPT: &str = "Script";
+/*>>SCRIPT_TYPE*/ pub const SCRIPT: &str = "Script";
 
 static SCHEMA: LazyLock<Value> = LazyLock::new(switchyard::scenario::schema);
 
 /// All sections in breadth-first order, starting with the scenario itself.
-pub static SECTIONS: LazyLock<Vec<Section>> = LazyLock::new(sections);
+/*>>TYPE_SECTIONS*/ pub static SECTIONS: LazyLock<Vec<Section>> = LazyLock::new(sections);
 
 /// A type with a heading of its own.
 #[derive(Debug)]
-pub struct Section {
+/*>>TypeSection*/ pub struct Section {
     /// The type's name in the schema.
     pub key: &'static str,
     /// The shortest field path to the type, such as `nodes[].taints[]`.
@@ -58,24 +58,24 @@ pub enum Presence {
 
 impl Section {
     /// Returns the relative URL of `anchor` on this section's page.
-    pub fn address(&self, anchor: &str) -> String {
+    /*>>anchor_url*/ pub fn address(&self, anchor: &str) -> String {
         let dash = if self.page.is_empty() { "" } else { "-" };
         format!("fields{dash}{}.html#{anchor}", self.page)
     }
 }
 
 /// Returns the section of type `key`, or `None` if the type is documented inline.
-pub fn section(key: &str) -> Option<&'static Section> {
+/*>>find_type_section*/ pub fn section(key: &str) -> Option<&'static Section> {
     SECTIONS.iter().find(|section| section.key == key)
 }
 
 /// Returns the schema of type `key`.
-pub fn definition(key: &str) -> &'static Value {
+/*>>type_schema*/ pub fn definition(key: &str) -> &'static Value {
     if key == ROOT { &SCHEMA } else { &SCHEMA["$defs"][key] }
 }
 
 /// Returns the name of the type that `schema` refers to with `$ref`.
-pub fn reference(schema: &Value) -> Option<&str> {
+/*>>referenced_type*/ pub fn reference(schema: &Value) -> Option<&str> {
     schema["$ref"].as_str()?.rsplit('/').next()
 }
 
@@ -86,7 +86,7 @@ pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
 
 /// Returns the policy family if the type `key` selects a policy. Policy parameters are documented
 /// in the policy reference.
-pub fn family(key: &str) -> Option<&str> {
+/*>>policy_family*/ pub fn family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }
 
@@ -137,7 +137,7 @@ fn fields(key: &str) -> Vec<Field> {
 
 /// Appends the fields of `schema` to `found`. If `schema` is an alternative, `variant` is its
 /// description, which goes to the first required field because that field names the alternative.
-fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut Vec<Field>) {
+/*>>collect_fields*/ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut Vec<Field>) {
     for alternative in alternatives(schema) {
         collect(key, alternative, description(alternative), found);
     }

@@ -26,7 +26,7 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
 }
 
 /// Returns the display name of type `key`.
-pub fn name(key: &str, lang: Lang) -> String {
+/*>>type_display_name*/ pub fn name(key: &str, lang: Lang) -> String {
     family(key).map_or_else(
         || key.to_owned(),
         |family| format!("{family} {}", lang.pick("policy", "策略")),
@@ -63,7 +63,7 @@ fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
 
 /// Returns the documented values that `schema` allows, as key, value and English description. `key`
 /// is the key of `schema`.
-pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
+/*>>documented_values*/ pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
     if let Some(key) = reference(schema) {
         return if section(key).is_some() { Vec::new() } else { values(key, definition(key)) };
     }

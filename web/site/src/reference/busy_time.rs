@@ -9,9 +9,8 @@ use switchyard::world::World;
 
 /// Number of intervals into which the run is divided for sampling.
 const SAMPLE_COUNT: u64 = 60;
-/// The latest time sampled, so that a reader who starts there need not wait long for the earlier
-/// part to be simulated.
-const LATEST: Duration = Duration::from_secs(60);
+/// The latest time sampled, so that a reader who starts there need not wait long for the earlier part to be simulated. Scenarios with `redundancy` are sampled to their end.
+/*>>SAMPLING_HORIZON*/ const LATEST: Duration = Duration::from_secs(60);
 /// Maximum contribution of one kind of activity, beyond which a picture is no more informative.
 const ACTIVITY_CAP: u64 = 12;
 
@@ -19,7 +18,7 @@ const ACTIVITY_CAP: u64 = 12;
 ///
 /// # Errors
 /// Returns an error if the scenario cannot be run.
-pub fn busy_time(scenario: &Scenario) -> Result<Time> {
+/*>>representative_time*/ pub fn busy_time(scenario: &Scenario) -> Result<Time> {
     let mut full_run = World::new(scenario)?;
     // Redundant units fail only every few days, and days without tasks are cheap to simulate.
     full_run.run(

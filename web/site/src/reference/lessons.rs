@@ -62,9 +62,7 @@ impl Lessons {
         self.0.iter()
     }
 
-    /// Returns the lessons that select `policy` in an override or run its demo scenario. A
-    /// non-default consensus protocol matches every lesson with control nodes, since consensus is
-    /// their topic.
+    /// Returns the lessons that select `policy` in an override or run its demo scenario. For a consensus protocol the demo does not count: unless it is the default, it matches every lesson that runs a built-in scenario with control nodes.
     pub fn using_policy<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
         let names_policy = |value: &str| {
             value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim()
@@ -80,7 +78,7 @@ impl Lessons {
     }
 }
 
-fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
+/*>>parse_lesson*/ fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     let mut scenarios = Vec::new();
     let mut overrides = Vec::new();
     let text = replace_blocks(&chapter.content, "question", |block| {

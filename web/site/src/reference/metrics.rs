@@ -5,7 +5,7 @@ use switchyard::scenario::Bounds;
 use switchyard_picture::numbers::{format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
 
-/// The display names of all metrics.
+/// The display names of all metrics. [`MetricName`] explains the columns.
 const NAMES: &[(&str, &str, &str, bool)] = &[
     ("makespan", "all done after", "最大完工时间", true),
     ("throughput", "tasks done a second", "每秒完成的任务", false),
@@ -138,12 +138,12 @@ type MetricName = (&'static str, &'static str, &'static str, bool);
 /// Splits a metric's key into its entry in `NAMES`, its statistic and its owner, such as a task
 /// class or worker.
 fn parse_metric(metric: &str) -> Option<(&'static MetricName, Option<&'static Translation>, &str)> {
-    let lookup = |name: &str| NAMES.iter().find(|entry| entry.0 == name);
+    let lookup = |name: &str| NAMES.iter().find(|(key, ..)| *key == name);
     if let Some(entry) = lookup(metric) {
         return Some((entry, None, ""));
     }
     let (prefix, last) = metric.rsplit_once('.')?;
-    let (entry, stat, owner) = match STATS.iter().find(|stat| stat.0 == last) {
+    let (entry, stat, owner) = match STATS.iter().find(|(key, ..)| *key == last) {
         Some(stat) => {
             let (owner, name) = prefix.rsplit_once('.')?;
             (lookup(name)?, Some(stat), owner)
@@ -179,6 +179,7 @@ pub fn value_text(metric: &str, value: f64, lang: Lang) -> String {
         None => lang
             .pick(if value > 0.0 { "true" } else { "false" }, if value > 0.0 { "真" } else { "假" })
             .to_owned(),
+        // The `true` in the next two patterns is the flag of a metric in seconds.
         Some(((.., true), ..)) if value < 0.0 => {
             format!("−{}", format_seconds(-value)).replace(' ', "\u{a0}")
         }

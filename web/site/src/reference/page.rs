@@ -67,7 +67,7 @@ pub fn markdown(
 }
 
 /// Returns an HTML table of `policies` with their summaries.
-pub fn table(policies: &[Policy], lang: Lang) -> String {
+/*>>policy_table*/ pub fn table(policies: &[Policy], lang: Lang) -> String {
     let head = [lang.pick("Policy", "策略"), lang.pick("What it does", "做什么")];
     let row = |policy: &Policy| {
         let Policy { name, key, summary, .. } = policy;
@@ -91,7 +91,7 @@ impl Page<'_> {
     }
 
     /// Renders the overview table: family, key, source and related lessons.
-    fn facts(&self, lessons: &Lessons) -> String {
+    /*>>overview_table*/ fn facts(&self, lessons: &Lessons) -> String {
         let Policy { family, key, path, source, .. } = self.policy;
         let mut rows = vec![
             (
@@ -286,7 +286,7 @@ impl Page<'_> {
 
     /// Returns the keys of this policy and then its neighbours, limited to those that can race in
     /// the demo scenario.
-    fn lanes(&self) -> Vec<&'static str> {
+    /*>>raceable_keys*/ fn lanes(&self) -> Vec<&'static str> {
         let keys: Vec<_> = std::iter::once(self.policy.key)
             .chain(self.policy.neighbours.iter().copied())
             .collect();
@@ -323,7 +323,7 @@ fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
 }
 
 /// Returns the scenario YAML that selects `policy`, with all its parameters.
-pub fn snippet(policy: &Policy, demo: &Scenario) -> String {
+/*>>yaml_snippet*/ pub fn snippet(policy: &Policy, demo: &Scenario) -> String {
     let mut out = String::new();
     let mut path: Vec<&str> = policy.path.split('.').collect();
     // Standby policies need a `redundancy` section with units that fail.

@@ -58,7 +58,7 @@ const fn family<F: Slot>(views: &'static str) -> Family {
 
 /// A policy and the details shown on its reference page.
 #[derive(Clone, Debug)]
-pub struct Policy {
+/*>>PolicyInfo*/ pub struct Policy {
     /// The name of the policy's family.
     pub family: &'static str,
     /// The path of the scenario field that selects the policy.
@@ -83,12 +83,12 @@ pub struct Policy {
 
 impl Policy {
     /// Returns the file name of the policy's page without the extension.
-    pub fn stem(&self) -> String {
+    /*>>page_stem*/ pub fn stem(&self) -> String {
         format!("{}-{}", self.family, self.key)
     }
 
     /// Returns the file name of the policy's page.
-    pub fn file(&self) -> String {
+    /*>>page_file_name*/ pub fn file(&self) -> String {
         format!("{}.html", self.stem())
     }
 

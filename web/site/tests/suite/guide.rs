@@ -12,7 +12,7 @@ use switchyard_site::learn::lint::unmarked_number;
 use switchyard_site::learn::marker;
 use switchyard_site::{LANGUAGES, guide, reference, static_folder};
 
-fn source(path: &str) -> String {
+/*>>read_source*/ fn source(path: &str) -> String {
     fs::read_to_string(static_folder().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
@@ -21,20 +21,20 @@ fn chapter(folder: &str, key: &str) -> String {
 }
 
 /// Returns the text between each occurrence of `opening` and the next double quote.
-fn quoted<'a>(text: &'a str, opening: &str) -> BTreeSet<&'a str> {
+/*>>strings_after*/ fn quoted<'a>(text: &'a str, opening: &str) -> BTreeSet<&'a str> {
     text.split(opening).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
 /// Returns the code spans in the first column of Markdown tables, each cut at its first
 /// parenthesis.
-fn rows(text: &str) -> BTreeSet<&str> {
+/*>>first_column_code*/ fn rows(text: &str) -> BTreeSet<&str> {
     let cells = text.lines().filter_map(|line| line.strip_prefix("| ")?.split(" | ").next());
     let codes = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
     codes.map(|code| code.split('(').next().unwrap_or(code)).collect()
 }
 
 /// Extracts the attributes, methods and events of the figure element from its script.
-fn element() -> [BTreeSet<String>; 3] {
+/*>>figure_element_api*/ fn element() -> [BTreeSet<String>; 3] {
     let script = source("scripts/figure.js");
     let (_, observed) =
         script.split_once("static observedAttributes = [").expect("it says what it observes");
@@ -179,7 +179,7 @@ fn documented_views_and_limits_match_the_code() {
 }
 
 /// Returns the path and text of each chapter in a book's language folder.
-fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
+/*>>chapter_sources*/ fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
     let entries =
         fs::read_dir(static_folder().join(book).join(folder)).expect("a folder for each language");
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a listed file").path()).collect();
@@ -197,7 +197,7 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
                 let mut open_fence = String::new();
                 for line in text.lines() {
                     let fence: String = line.chars().take_while(|c| *c == '`').collect();
-                    let code = fence.len() >= 3 || !open_fence.is_empty();
+                    let is_code = fence.len() >= 3 || !open_fence.is_empty();
                     if fence.len() >= 3 && (open_fence.is_empty() || open_fence == fence) {
                         open_fence = if open_fence.is_empty() { fence } else { String::new() };
                     }
@@ -209,7 +209,7 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
                         .split("](")
                         .next()
                         .unwrap_or_default();
-                    let is_exempt = code || line.starts_with('<') || line.starts_with("{{");
+                    let is_exempt = is_code || line.starts_with('<') || line.starts_with("{{");
                     unmarked.extend(
                         (!is_exempt
                             && unmarked_number(&marker::strip(line).replace("SCORM 1.2", ""))

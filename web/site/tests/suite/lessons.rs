@@ -13,7 +13,7 @@ use switchyard_site::learn::runs::RunCache;
 use switchyard_site::learn::{exercise, lessons_folder};
 
 /// The lessons of released versions, whose URLs must not change.
-const RELEASED: [&str; 9] = [
+/*>>RELEASED_LESSONS*/ const RELEASED: [&str; 9] = [
     "queues",
     "starvation",
     "choices",
@@ -30,7 +30,7 @@ fn runs() -> RunCache {
 }
 
 /// Returns the key and title of each lesson in the table of contents.
-fn listed(lang: Lang) -> Vec<(String, String)> {
+/*>>listed_lessons*/ fn listed(lang: Lang) -> Vec<(String, String)> {
     let book = read_chapters("learn", lang).expect("the contents can be read");
     let lessons = book.chapters().filter_map(|chapter| {
         Some((chapter.path.as_ref()?.file_stem()?.to_str()?.to_owned(), chapter.name.clone()))

@@ -30,6 +30,7 @@ fn html_output_is_a_self_contained_figure() {
         "--page",
         page,
     ]);
+    // The parts are in the order of the placeholders in `template`.
     let parts: Vec<_> = lanes.split('|').collect();
     assert_eq!(
         parts[..3],

@@ -13,7 +13,7 @@ use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
 
 /// HTML elements that have no closing tag.
-const VOID: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
+/*>>VOID_ELEMENTS*/ const VOID: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
 
 /// The site with the books in it, built once for all tests.
 static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
@@ -101,7 +101,7 @@ const NON_BOOK_PATHS: [&str; 10] = [
 ];
 
 /// Returns whether the playground recognises `fragment` as the name of a scenario or mode.
-fn is_named(fragment: &str) -> bool {
+/*>>names_scenario_or_mode*/ fn is_named(fragment: &str) -> bool {
     let is_method = |key| switchyard::jobs::Method::from_key(key).is_some();
     ["jobs", "practice", "cluster", "write"].contains(&fragment)
         || fragment.strip_prefix("practice=").is_some_and(is_method)

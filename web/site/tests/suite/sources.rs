@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use switchyard_site::static_folder;
 
 /// Folders of build output and downloaded dependencies.
-const UNTRACKED: [&str; 3] = ["target", "dist", "node_modules"];
+/*>>UNTRACKED_FOLDERS*/ const UNTRACKED: [&str; 3] = ["target", "dist", "node_modules"];
 
 fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
@@ -65,9 +65,8 @@ fn dead_links(file: &Path) -> Vec<String> {
             || !anchor.is_empty()
                 && !targets_and_anchors(&target_file).1.iter().any(|candidate| candidate == anchor)
     };
-    targets_and_anchors(file)
-        .0
-        .into_iter()
+    let (targets, _) = targets_and_anchors(file);
+targets.into_iter()
         .filter(|target| !target.contains(':'))
         .filter(is_dead)
         .collect()

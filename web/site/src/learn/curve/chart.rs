@@ -41,6 +41,7 @@ impl Axis<'_> {
         let (min, max) =
             values.fold((f64::MAX, 1e-9), |(min, max), value| (value.min(min), value.max(max)));
         let step = switchyard_picture::ticks::axis_max((max - min) / 6.0);
+        // The tolerance keeps a rounding error from adding a tick.
         let [first, last] =
             [(min / step).floor(), (max / step - 1e-6).ceil().max(1.0)].map(|steps| steps as i32);
         (first..=last)
@@ -54,8 +55,8 @@ impl Chart<'_> {
     /// Renders the chart as SVG.
     pub fn draw(&self, width: u32, lang: Lang) -> String {
         let points = || self.series.iter().flat_map(|series| &series.points);
-        let xs = self.x.ticks(points().map(|point| point.0));
-        let ys = self.y.ticks(points().map(|point| point.1).chain([0.0]));
+        let xs = self.x.ticks(points().map(|(x, _)| *x));
+        let ys = self.y.ticks(points().map(|(_, y)| *y).chain([0.0]));
         let series: Vec<_> = (0..self.series.len()).map(|index| self.line(index)).collect();
         let span = (xs[0].0, xs[xs.len() - 1].0);
         let chart = LineChart {
@@ -66,6 +67,7 @@ impl Chart<'_> {
             x_name: self.x.label,
             y_ticks: ys,
         };
+        // The height grows with the width, and has a minimum for narrow screens.
         let size = [f64::from(width), (f64::from(width) * 0.32).max(230.0).ceil() + 100.0];
         let mut svg = SvgBuilder::new(ColourScheme::Light);
         chart.draw(&mut svg, Area::new(0.0, 0.0, size[0], size[1]).inset(10.0, 8.0));

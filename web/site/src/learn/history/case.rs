@@ -19,11 +19,11 @@ use switchyard_history::{Consistency, Outcome};
 use switchyard_picture::text::Lang;
 
 /// A map from each claim about a case to whether it is true.
-pub(super) type Facts = BTreeMap<String, bool>;
+/*>>ClaimResults*/ pub(super) type Facts = BTreeMap<String, bool>;
 
 /// The name of a case and the options for checking and drawing it.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Source<'a> {
+/*>>CaseSpec*/ pub(super) struct Source<'a> {
     pub history: &'a str,
     /// The placeholder values, separated by `;`.
     pub values: &'a str,
@@ -33,7 +33,7 @@ pub(super) struct Source<'a> {
     pub view: &'a str,
 }
 
-pub(super) struct Case {
+/*>>CheckedCase*/ pub(super) struct Case {
     judged: Judged,
     view: View,
     facts: Facts,
@@ -125,7 +125,7 @@ impl Case {
         })
     }
 
-    fn fact(&self, claim: &str) -> Result<bool> {
+    /*>>evaluate_claim*/ fn fact(&self, claim: &str) -> Result<bool> {
         let recording = &self.judged.recording;
         if let Some(value) = claim.strip_prefix("last returns ") {
             let last = recording
@@ -174,7 +174,7 @@ impl Case {
         )
     }
 
-    pub fn verdict(&self, lang: Lang) -> String {
+    /*>>verdict_html*/ pub fn verdict(&self, lang: Lang) -> String {
         format!("<p class=\"verdict\">{}</p>", escaped(&self.headline(lang)))
     }
 
@@ -182,13 +182,13 @@ impl Case {
         self.judged.draw(&Options { view: self.view, width, language: lang, ..Options::default() })
     }
 
-    pub fn stills(&self, lang: Lang) -> String {
+    /*>>stills_html*/ pub fn stills(&self, lang: Lang) -> String {
         responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
 
     /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are
     /// omitted for a space-time diagram.
-    pub fn reasons(&self, lang: Lang) -> String {
+    /*>>reasons_html*/ pub fn reasons(&self, lang: Lang) -> String {
         let reasons =
             self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
         reasons
@@ -202,7 +202,7 @@ impl Case {
             .collect()
     }
 
-    pub fn transcript(&self, lang: Lang) -> String {
+    /*>>transcript_html*/ pub fn transcript(&self, lang: Lang) -> String {
         let Drawing { stops, legend, .. } = self.draw(WIDE_WIDTH, lang);
         // In a clock figure, the legend would wrongly describe the compared events as successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
@@ -216,7 +216,7 @@ impl Case {
     }
 }
 
-fn judge(recording: Recording, model: &str) -> Result<Judged> {
+/*>>check_recording*/ fn judge(recording: Recording, model: &str) -> Result<Judged> {
     let parse_model = |model| {
         Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"))
     };

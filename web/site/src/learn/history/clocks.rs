@@ -49,12 +49,12 @@ struct Event<'a> {
 }
 
 impl Event<'_> {
-    fn is_before(&self, other: &Self) -> bool {
+    /*>>happens_before*/ fn is_before(&self, other: &Self) -> bool {
         self.vector != other.vector
             && self.vector.iter().zip(&other.vector).all(|(local, other)| local <= other)
     }
 
-    fn entries(&self) -> String {
+    /*>>format_vector*/ fn entries(&self) -> String {
         self.vector.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
     }
 
@@ -161,13 +161,14 @@ fn stamp_events<'a>(
                 .for_each(|(local, incoming)| *local = (*local).max(*incoming));
         }
         vector[lane] += 1;
-        let physical_ms = spec.processes[lane].1 + GAP_MS * (index as i64 + 1);
+        let (_, clock_offset_ms) = spec.processes[lane];
+let physical_ms = clock_offset_ms + GAP_MS * (index as i64 + 1);
         events.push(Event { name, lane, physical_ms, lamport: lamport + 1, vector });
     }
     Ok(events)
 }
 
-fn facts(events: &[Event<'_>], clock: Clock) -> Facts {
+/*>>evaluate_claims*/ fn facts(events: &[Event<'_>], clock: Clock) -> Facts {
     let stamp = |event: &Event<'_>| {
         if clock == Clock::Physical { event.physical_ms } else { event.lamport }
     };

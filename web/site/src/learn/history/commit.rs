@@ -28,7 +28,7 @@ struct CommitSpec {
     steps: String,
     /// Whether to inject a bug: the coordinator commits on the first Yes.
     #[serde(default)]
-    hasty: bool,
+    /*>>commits_early*/ hasty: bool,
     /// Whether the headline describes all runs of the model instead of this one.
     #[serde(default)]
     explore: bool,

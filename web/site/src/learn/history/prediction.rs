@@ -11,7 +11,7 @@ use switchyard::scenario::from_text;
 use switchyard_picture::text::Lang;
 
 /// The info string of the fenced block.
-pub const BLOCK: &str = "prediction";
+/*>>FENCE_LABEL*/ pub const BLOCK: &str = "prediction";
 
 /// The contents of a `prediction` block in a chapter.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -22,15 +22,15 @@ pub struct Prediction {
     /// The name of the history or run that the question is about.
     pub history: String,
     /// Placeholder values for the picture above the question, or `None` for no picture.
-    pub before: Option<String>,
+    /*>>preview_values*/ pub before: Option<String>,
     /// Placeholder values with which the history is checked.
     pub values: String,
     /// The question text.
-    pub ask: String,
+    /*>>prompt*/ pub ask: String,
     /// The possible answers.
     pub choices: Vec<Choice>,
     /// The explanation shown with the answer.
-    pub because: String,
+    /*>>explanation*/ pub because: String,
 }
 
 /// One of several answers.
@@ -38,9 +38,9 @@ pub struct Prediction {
 #[serde(deny_unknown_fields)]
 pub struct Choice {
     /// The answer text.
-    pub say: String,
+    /*>>label*/ pub say: String,
     /// The claims that must hold for this answer to be correct.
-    pub when: String,
+    /*>>claims*/ pub when: String,
     /// Placeholder values that override the prediction's, unless empty.
     #[serde(default)]
     pub values: String,

@@ -30,7 +30,7 @@ struct PuzzleSpec {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Choice {
-    say: Words,
+    /*>>label*/ say: Words,
     /// Each option's placeholder value and display name.
     options: Vec<(String, Words)>,
 }
@@ -57,7 +57,7 @@ pub fn check(key: &str) -> Result<()> {
     judge_all(key).map(drop)
 }
 
-fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
+/*>>evaluate_combinations*/ fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
     let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml")))
         .context("no file")?;
     let spec: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;

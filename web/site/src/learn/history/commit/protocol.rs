@@ -28,12 +28,12 @@ enum MessageKind {
     Commit,
     Abort,
     Ack,
-    Ask,
+    /*>>DecisionQuery*/ Ask,
 }
 
 /// The last record that a node wrote to disk.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Record {
+/*>>DiskRecord*/ pub enum Record {
     Prepared,
     Commit,
     Abort,
@@ -48,7 +48,7 @@ pub struct Node {
     cannot_commit: bool,
 }
 
-pub struct Protocol {
+/*>>CommitRun*/ pub struct Protocol {
     pub nodes: Vec<Node>,
     pub recording: Recording,
     /// Whether to inject a bug: the coordinator commits on the first Yes.
@@ -187,7 +187,7 @@ impl Protocol {
         }
     }
 
-    fn count(&self, kind: MessageKind) -> usize {
+    /*>>reply_count*/ fn count(&self, kind: MessageKind) -> usize {
         self.replies.iter().filter(|(_, received)| *received == kind).count()
     }
 
