@@ -22,13 +22,13 @@ pub fn fragment() -> String {
 }
 
 /// Returns the URL's `exercise` parameter: the key or link of the exercise to open.
-pub fn exercise() -> Option<String> {
+/*>>exercise_parameter*/ pub fn exercise() -> Option<String> {
     parameter("exercise")
 }
 
 /// Returns whether the URL has an empty `student` parameter, which means that the student must type
 /// an ID.
-pub fn asks_for_student() -> bool {
+/*>>prompts_for_student_id*/ pub fn asks_for_student() -> bool {
     parameter("student").is_some_and(|id| id.is_empty())
 }
 
@@ -39,19 +39,19 @@ pub fn is_on_slide() -> bool {
 
 /// Returns the student ID for completion codes: the URL's `student` parameter, or the typed ID if
 /// that parameter is empty. Returns an empty string if there is no ID.
-pub fn student() -> String {
+/*>>student_id*/ pub fn student() -> String {
     if asks_for_student() { browser::load(STUDENT_ID_KEY) } else { parameter("student") }
         .unwrap_or_default()
 }
 
 /// Saves the ID that the student typed in browser storage.
-pub fn set_student(id: &str) {
+/*>>store_student_id*/ pub fn set_student(id: &str) {
     browser::store(STUDENT_ID_KEY, id);
 }
 
 /// Returns the student's earlier solution of a code exercise, if this page is embedded and the host
 /// page has supplied one.
-pub fn solution() -> Option<String> {
+/*>>solution_parameter*/ pub fn solution() -> Option<String> {
     parameter("solution")
         .filter(|source| is_embedded() && (1..=MAX_SOLUTION_BYTES).contains(&source.len()))
 }
@@ -64,7 +64,7 @@ pub fn script_role() -> Option<String> {
 
 /// Returns the unvalidated scenario key in the URL: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` if
 /// there is no fragment.
-pub fn scenario() -> Option<String> {
+/*>>scenario_key*/ pub fn scenario() -> Option<String> {
     match fragment() {
         fragment if fragment.is_empty() => parameter("scenario"),
         fragment => Some(fragment.strip_prefix("scenario=").unwrap_or(&fragment).to_owned()),
@@ -81,7 +81,7 @@ fn parameter(name: &str) -> Option<String> {
 }
 
 /// Returns this page's URL with its fragment replaced by `fragment`.
-pub fn link(fragment: &str) -> String {
+/*>>url_with_fragment*/ pub fn link(fragment: &str) -> String {
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
     if fragment.is_empty() { base.to_owned() } else { format!("{base}#{fragment}") }
@@ -90,7 +90,7 @@ pub fn link(fragment: &str) -> String {
 /// Returns the site's absolute root URL, with a trailing slash. A saved standalone page supplies
 /// the URL in its `data-site` attribute, which may be empty. Otherwise the root is the parent of
 /// this page's folder.
-pub fn site() -> String {
+/*>>site_root_url*/ pub fn site() -> String {
     if let Some(site_url) = browser::root().and_then(|root| root.get_attribute("data-site")) {
         return site_url;
     }
@@ -99,7 +99,7 @@ pub fn site() -> String {
 }
 
 /// Returns the playground's URL with `fragment`. Works from any page of the site.
-pub fn playground(fragment: &str) -> String {
+/*>>playground_url*/ pub fn playground(fragment: &str) -> String {
     format!("{}play/#{fragment}", site())
 }
 

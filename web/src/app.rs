@@ -98,7 +98,7 @@ pub enum Msg {
     /// The positions of the workers on the tile map changed.
     WorkersMoved,
     /// The tab was hidden or shown.
-    Hidden(bool),
+    /*>>TabHidden*/ Hidden(bool),
     /// The user changed the fragment of the address.
     HashChanged,
     /// The page is about to be loaded again, for a new version.
@@ -111,9 +111,9 @@ pub enum Msg {
     /// The autosave timer expired.
     AutosaveDue,
     /// A message from the web worker that runs a sweep.
-    FromWorker(WorkerMessage),
+    /*>>FromSweepWorker*/ FromWorker(WorkerMessage),
     /// A message from a web worker that runs the builder's capacity search.
-    FromSearch(WorkerMessage),
+    /*>>FromSearchWorker*/ FromSearch(WorkerMessage),
     /// A command from the host page that embeds this one, preceded by its request ID.
     HostCommand(f64, HostCommand),
 }
@@ -173,11 +173,12 @@ pub struct App {
     next_picture_ms: f64,
     animation_frame: AnimationFrame,
     resize_watcher: Option<ResizeWatcher>,
-    drawn: DrawnStages,
+    /*>>drawn_stages*/ drawn: DrawnStages,
     _listeners: Vec<EventListener>,
     /// Time of the last animation frame in microseconds, or `None` while playback is stopped.
     last_frame_us: Option<u64>,
-    panels_ms: f64,
+    /// Time of the animation frame in which the panels were last rendered, in milliseconds.
+    /*>>last_panel_render_ms*/ panels_ms: f64,
     /// Time at which the latest rendering of the panels began, in milliseconds.
     render_start_ms: f64,
     /// Pause between two renderings of the panels, in milliseconds.
@@ -204,7 +205,7 @@ pub struct App {
     embedding: Embedding,
     /// Whether an input was just applied from the inspector, which may have removed the focused
     /// element.
-    refocus: bool,
+    /*>>should_restore_focus*/ refocus: bool,
     autosave: Autosave,
     /// Listener that detects leaving fullscreen during a presentation.
     fullscreen_listener: Option<EventListener>,
@@ -641,7 +642,7 @@ fn drop_file(scene: &Scene) -> Callback<DragEvent> {
     })
 }
 
-fn note(scene: &Scene) -> Html {
+/*>>toast_view*/ fn note(scene: &Scene) -> Html {
     let note = |note| html! { <p class="note" role="status" data-testid="note">{ note }</p> };
     scene.ui.note.as_ref().map(note).unwrap_or_default()
 }

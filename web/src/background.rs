@@ -109,6 +109,7 @@ impl BackgroundWorker {
         let message_callback = callback.clone();
         let error_callback = callback.clone();
         let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
+            // Exports and answers to requests arrive in an array instead of as JSON text.
             None => message_callback.emit(WorkerMessage::Written(
                 data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default(),
             )),
@@ -181,7 +182,7 @@ impl BackgroundWorker {
 ///
 /// # Errors
 /// Returns an error if the file is invalid or the worker fails.
-pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
+/*>>parse_file*/ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
     if let Some(opened) = library::open_light(name, bytes, columns) {
         return opened;
     }

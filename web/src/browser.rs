@@ -56,7 +56,7 @@ pub fn is_fullscreen() -> bool {
 }
 
 /// Returns the width of the window in CSS pixels.
-pub fn width() -> f64 {
+/*>>window_width*/ pub fn width() -> f64 {
     let width = window().and_then(|window| window.inner_width().ok());
     width.and_then(|width| width.as_f64()).unwrap_or_default()
 }
@@ -76,7 +76,7 @@ pub fn focus_soon(id: String) {
 }
 
 /// Returns the focused element, unless it is the document's body.
-pub fn focused() -> Option<Element> {
+/*>>focused_element*/ pub fn focused() -> Option<Element> {
     document()?.active_element().filter(|element| element.tag_name() != "BODY")
 }
 
@@ -135,7 +135,7 @@ pub fn is_touch_device() -> bool {
     matches_media("(pointer: coarse)")
 }
 
-fn window_px() -> f64 {
+/*>>window_width_or_default*/ fn window_px() -> f64 {
     let width =
         window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(1_024.0)
@@ -143,7 +143,7 @@ fn window_px() -> f64 {
 
 /// Estimates the timeline's width in CSS pixels from the window's width, because measuring the
 /// element would force a layout.
-pub fn timeline_px() -> f64 {
+/*>>estimated_timeline_width*/ pub fn timeline_px() -> f64 {
     let width = window_px();
     // On a phone the timeline has a row to itself. Elsewhere it shares the row with the playback
     // controls.
@@ -152,7 +152,7 @@ pub fn timeline_px() -> f64 {
 }
 
 /// Returns the height of the window in CSS pixels.
-pub fn height() -> f64 {
+/*>>window_height*/ pub fn height() -> f64 {
     window()
         .and_then(|window| window.inner_height().ok())
         .and_then(|height| height.as_f64())
@@ -167,7 +167,7 @@ pub fn is_wide() -> bool {
 }
 
 /// Returns whether the inspector and the panels share a drawer. The limits match `drawer.css`.
-pub fn has_drawer() -> bool {
+/*>>uses_drawer_layout*/ pub fn has_drawer() -> bool {
     width() >= 1024.0 && height() < 800.0
 }
 
@@ -197,7 +197,7 @@ pub fn now_ms() -> f64 {
 }
 
 /// Formats `ms` (milliseconds since 1970) twice: for the locale `tag`, and in ISO 8601.
-pub fn date_and_time(ms: u64, tag: &str) -> (String, String) {
+/*>>format_local_and_iso_time*/ pub fn date_and_time(ms: u64, tag: &str) -> (String, String) {
     let date = Date::new(&JsValue::from_f64(ms as f64));
     let style = Object::new();
     for part in ["dateStyle", "timeStyle"] {

@@ -26,8 +26,7 @@ const DEBOUNCE_MS: u32 = 500;
 const INTERVAL_MS: f64 = 5_000.0;
 /// Minimum ratio of the pause after an autosave to the time that the autosave took.
 const PAUSE_FACTOR: f64 = 100.0;
-/// Browser storage key that is set while there may be an autosave to recover. Most visits check
-/// only this key and never query the saved runs.
+/// Browser storage key that is set while there may be an autosave to recover. Most visits check only this key and never query the saved runs.
 const RECOVERY_FLAG: &str = "left";
 
 /// The autosave state of this tab.
@@ -166,13 +165,13 @@ impl App {
 
     /// Offers to restore the autosave of a closed tab, if `RECOVERY_FLAG` indicates that there may
     /// be one.
-    pub(super) fn offer_closed_tab(&self) {
+    /*>>offer_autosave_recovery*/ pub(super) fn offer_closed_tab(&self) {
         if self.ui.embed.is_none() && browser::load(RECOVERY_FLAG).is_some() {
             self.find_abandoned();
         }
     }
 
-    fn find_abandoned(&self) {
+    /*>>find_closed_tab_autosaves*/ fn find_abandoned(&self) {
         let emit = self.emit.clone();
         let address = self.last_fragment.clone();
         spawn_local(async move {
@@ -296,7 +295,7 @@ impl App {
         }
     }
 
-    fn fetch(&mut self, entry: Box<SavedRun>) {
+    /*>>load_saved_run*/ fn fetch(&mut self, entry: Box<SavedRun>) {
         let emit = self.emit.clone();
         let lang = self.ui.lang;
         let ui = self.ui_mut();
@@ -332,7 +331,7 @@ impl App {
     }
 
     /// Takes over the autosave entry `id`, unless this tab already has one.
-    fn adopt(&mut self, id: String) {
+    /*>>adopt_autosave*/ fn adopt(&mut self, id: String) {
         if self.autosave.id.is_none() {
             tab_locks::hold_tab_lock(&id);
             self.autosave.id = Some(id);

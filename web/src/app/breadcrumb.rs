@@ -5,7 +5,7 @@ use switchyard::scenario::Input;
 
 /// Returns a short description of `command` for the crash report. The contents of texts and files
 /// are left out.
-pub fn describe(command: &Command) -> String {
+/*>>describe_command*/ pub fn describe(command: &Command) -> String {
     let description = match command {
         Command::Play(true) => "play",
         Command::Play(false) => "pause",

@@ -14,7 +14,7 @@ use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
 impl App {
-    pub(super) fn change_builder(&mut self, cx: &Context<Self>, request: BuildRequest) {
+    /*>>on_builder_request*/ pub(super) fn change_builder(&mut self, cx: &Context<Self>, request: BuildRequest) {
         match request {
             BuildRequest::Open(template) => self.open_builder(template),
             BuildRequest::Close => self.ui_mut().builder = None,
@@ -60,7 +60,7 @@ impl App {
     }
 
     /// Synchronises the builder with the run, regardless of how the run was changed.
-    pub(super) fn follow_run_in_builder(&mut self) {
+    /*>>sync_builder_with_run*/ pub(super) fn follow_run_in_builder(&mut self) {
         if let Some(old) = &self.ui.builder {
             let session = self.frame.session();
             let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();

@@ -28,12 +28,12 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
 /// Time for which a note is shown, in milliseconds.
-const NOTE_MS: u32 = 2_600;
+/*>>TOAST_DURATION_MS*/ const NOTE_MS: u32 = 2_600;
 /// Debounce delay before the address bar is updated, in milliseconds.
 const ADDRESS_DEBOUNCE_MS: u32 = 400;
 
 /// Returns a player for the page's initial run: the run in the URL, or the default scenario.
-pub fn first_run(ui: &mut Ui) -> Player {
+/*>>initial_playground_player*/ pub fn first_run(ui: &mut Ui) -> Player {
     let fragment = address::fragment();
     if let Some(jobs) = JobTable::from_fragment(&fragment)
         && let Ok(player) = Player::new(jobs.config())
@@ -84,12 +84,11 @@ pub fn first_run(ui: &mut Ui) -> Player {
 }
 
 /// Returns the index of the built-in scenario with `key`.
-fn index_of(key: &str) -> Option<usize> {
+/*>>builtin_index_of*/ fn index_of(key: &str) -> Option<usize> {
     library::builtins().position(|(candidate, _)| candidate == key)
 }
 
-/// Opens the exercise with the key or link `key` and returns a player at its start. Shows a banner
-/// and returns `None` if there is no such exercise.
+/// Opens the exercise with the key or link `key` and returns a player at its start. Returns `None` if the exercise cannot be run, and also shows a banner if it cannot be found or parsed.
 fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = ActiveExercise::parse(key).map_err(|detail| {
         Banner::error(
@@ -321,7 +320,7 @@ impl App {
         self.apply_theme();
     }
 
-    /// Closes the topmost dialog, banner or mode. If none is open, selects the whole system.
+    /// Closes the topmost dialog, banner or mode. In the builder, closes only its sheet. If none of these is open, selects the whole system.
     fn close_topmost(&mut self, cx: &Context<Self>) {
         if self.ui.dialog != Dialog::None {
             self.ui_mut().dialog = Dialog::None;
@@ -351,7 +350,7 @@ impl App {
     }
 
     /// Shows a note for a short while.
-    pub(super) fn show_note(&mut self, cx: &Context<Self>, note: String) {
+    /*>>show_toast*/ pub(super) fn show_note(&mut self, cx: &Context<Self>, note: String) {
         self.ui_mut().note = Some(note);
         let link = cx.link().clone();
         self.note_timer = Some(Timeout::new(NOTE_MS, move || {
@@ -382,7 +381,7 @@ impl App {
 
     /// Shows a banner that explains why a scenario cannot start. `name` is the scenario's file
     /// name, or empty.
-    pub(super) fn refuse_scenario(&mut self, error: &OpenError, name: &str) {
+    /*>>show_scenario_error*/ pub(super) fn refuse_scenario(&mut self, error: &OpenError, name: &str) {
         let lang = self.ui.lang;
         let title = lang.fill(
             Text::FileFailed,
@@ -449,7 +448,7 @@ impl App {
     }
 
     /// Schedules an update of the address bar, replacing any pending update.
-    pub(super) fn schedule_address(&mut self, cx: &Context<Self>) {
+    /*>>schedule_url_update*/ pub(super) fn schedule_address(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
         self.address_timer =
             Some(Timeout::new(ADDRESS_DEBOUNCE_MS, move || link.send_message(Msg::WriteAddress)));
@@ -457,7 +456,7 @@ impl App {
 
     /// Writes the current state into the URL fragment and returns the fragment. If the run is too
     /// long for a link, clears the fragment and returns its length as the error.
-    pub(super) fn write_address(&mut self) -> Result<String, usize> {
+    /*>>write_url_fragment*/ pub(super) fn write_address(&mut self) -> Result<String, usize> {
         let fragment = self
             .ui
             .cluster
@@ -476,7 +475,7 @@ impl App {
     }
 
     /// Opens the contents of the current URL. An invalid link leaves the run unchanged.
-    pub(super) fn follow_address(&mut self, cx: &Context<Self>) {
+    /*>>open_current_url*/ pub(super) fn follow_address(&mut self, cx: &Context<Self>) {
         let fragment = address::fragment();
         // A pending write would overwrite the new fragment with older state.
         self.address_timer = None;
@@ -515,7 +514,7 @@ impl App {
 
     /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner
     /// and leaves the run unchanged.
-    pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
+    /*>>open_run_link*/ pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
         if let Some(dump) = ClusterDump::from_link(fragment).filter(|_| self.ui.embed.is_none()) {
             self.emit.emit(Command::Cluster(Some(dump)));
             return true;

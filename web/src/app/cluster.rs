@@ -10,7 +10,7 @@ use yew::Context;
 
 impl App {
     /// Shows the cluster in `dump`, or returns to the run if `dump` is `None`.
-    pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
+    /*>>set_cluster_view*/ pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
         if self.ui.embed.is_some() {
             // An embedded player only shows runs, so open the file as a scenario.
             return dump
@@ -32,7 +32,7 @@ impl App {
 
     /// Closes the cluster view if `command` concerns the run. A command that opens another run
     /// closes the view later, on success.
-    pub(super) fn leave_cluster_for(&mut self, command: &Command) {
+    /*>>close_cluster_view_if_needed*/ pub(super) fn leave_cluster_for(&mut self, command: &Command) {
         let keeps_cluster_open = matches!(
             command,
             Command::Cluster(_)

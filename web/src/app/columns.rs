@@ -13,9 +13,8 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    /// Opens the column dialog at once for a table that was rejected because of its headings. For
-    /// any other table, adds a button for the dialog to the banner.
-    pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
+    /// Opens the column dialog at once for a table whose headings need a choice that the user has not yet made. For any other table, adds a button for the dialog to the banner, if one is shown.
+    /*>>offer_column_mapping*/ pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
         if mapping
             .as_ref()
@@ -56,7 +55,7 @@ impl App {
         }
     }
 
-    pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
+    /*>>on_columns_request*/ pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         match request {
             // The dialog would cover the banner.

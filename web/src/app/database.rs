@@ -10,7 +10,7 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
+    /*>>on_database_request*/ pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         // The dialog would cover the banner.
         ui.dialog = Dialog::None;
@@ -32,7 +32,7 @@ impl App {
 
     /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored
     /// fingerprint.
-    fn start_stored(&mut self, cx: &Context<Self>, run_id: i64) {
+    /*>>start_stored_run*/ fn start_stored(&mut self, cx: &Context<Self>, run_id: i64) {
         let (lang, Some(database)) = (self.ui.lang, self.ui.database.clone()) else { return };
         let Some(run) = database.contents.runs.get(&run_id) else { return };
         let name = lang.fill(Text::DatabaseRun, &[&run_id.to_string(), &database.name]);

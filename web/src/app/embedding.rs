@@ -32,8 +32,7 @@ use yew::{Context, Html, MouseEvent, TargetCast, html};
 pub struct Embedding {
     /// The options from the URL.
     options: Option<EmbedOptions>,
-    /// The session's edition at the last post, and the sequence number of the first event not yet
-    /// posted to the host page.
+    /// The session's revision at the last post, and the sequence number of the first event not yet posted to the host page.
     next_to_post: (u64, Seq),
     /// The height last requested from the host page, in CSS pixels.
     height: u32,
@@ -116,7 +115,7 @@ fn editor_height(width: f64) -> u32 {
 }
 
 /// Returns a listener for commands from the host page.
-pub fn listener(cx: &Context<App>) -> Option<EventListener> {
+/*>>host_command_listener*/ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
@@ -193,7 +192,7 @@ impl App {
 
     /// Resets an embedded player to the state that its URL specifies. In the playground, restarts
     /// the exercise.
-    pub(super) fn restart(&mut self) {
+    /*>>reset_embed_or_exercise*/ pub(super) fn restart(&mut self) {
         let Some(options) = self.embedding.options.clone() else {
             if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
                 self.begin_exercise(exercise);
@@ -257,7 +256,7 @@ impl App {
     }
 
     /// Posts the new events and the preferred height to the host page, if this page is embedded.
-    pub(super) fn post_events(&mut self, is_first_post: bool) {
+    /*>>post_events_to_host*/ pub(super) fn post_events(&mut self, is_first_post: bool) {
         if self.ui.embed.is_some() {
             self.post_all(is_first_post);
         }
@@ -291,9 +290,9 @@ impl App {
                 ),
             ]);
         }
-        let (edition, next) = self.embedding.next_to_post;
+        let (posted_revision, next) = self.embedding.next_to_post;
         let from =
-            if edition == session.revision() { next } else { next.min(session.world().next_seq()) };
+            if posted_revision == session.revision() { next } else { next.min(session.world().next_seq()) };
         let (lines, next) = event_lines(&session, from);
         self.embedding.next_to_post = (session.revision(), next.max(from));
         if !lines.is_empty() {
@@ -303,7 +302,7 @@ impl App {
 
     /// Grades the active exercise, and passes any completion code to the host page or stores it for
     /// the lessons.
-    pub(super) fn grade(&mut self) {
+    /*>>grade_active_exercise*/ pub(super) fn grade(&mut self) {
         if self.ui.exercise.is_some() {
             self.grade_exercise();
         }

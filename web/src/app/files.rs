@@ -16,7 +16,7 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::Context;
 
 impl App {
-    /// Opens a file as a link, as a script, as a list of saved runs, or as a scenario.
+    /// Opens a file as a script, a link, an exercise, a list of saved runs or a scenario.
     pub(super) fn open_file(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
         if name.ends_with(".rhai") {
             return self.open_script(&name, &bytes);
@@ -39,7 +39,7 @@ impl App {
 
     /// Opens a scenario or a file that has an importer. `sheet_note` names the sheet that the bytes
     /// come from.
-    pub(super) fn open_content(
+    /*>>open_scenario_file*/ pub(super) fn open_content(
         &mut self,
         cx: &Context<Self>,
         name: String,
@@ -62,7 +62,7 @@ impl App {
 
     /// Reads a file asynchronously. Shows a note in the meantime, because the web worker may have
     /// to be fetched first.
-    pub(super) fn import(
+    /*>>import_in_background*/ pub(super) fn import(
         &mut self,
         cx: &Context<Self>,
         name: String,
@@ -80,7 +80,7 @@ impl App {
     }
 
     /// Stops waiting for the file that is being read, if any.
-    pub(super) fn stop_reading(&mut self) {
+    /*>>cancel_file_load*/ pub(super) fn stop_reading(&mut self) {
         if self.loading_file.take().is_some() {
             self.ui_mut().note = None;
         }
@@ -88,7 +88,7 @@ impl App {
 
     /// Starts the scenario read from the file `name` and reports which parts of the file were
     /// ignored, or reports why the scenario cannot start.
-    pub(super) fn begin_file(
+    /*>>on_file_opened*/ pub(super) fn begin_file(
         &mut self,
         cx: &Context<Self>,
         name: &str,
@@ -120,7 +120,7 @@ impl App {
         self.offer_columns(mapping);
     }
 
-    pub(super) fn refuse_file(&mut self, name: &str, detail: &str) {
+    /*>>show_file_error*/ pub(super) fn refuse_file(&mut self, name: &str, detail: &str) {
         let title = self.ui.lang.fill(Text::FileFailed, &[name]);
         let detail = self.ui.lang.translate_error(detail);
         self.ui_mut().banner = Some(Banner::error(title, detail));
@@ -128,7 +128,7 @@ impl App {
 }
 
 /// Translates and joins the first few `messages`, and appends the number of omitted ones.
-pub(super) fn summarise(lang: Lang, messages: &[String]) -> String {
+/*>>summarise_messages*/ pub(super) fn summarise(lang: Lang, messages: &[String]) -> String {
     const MESSAGES_MAX: usize = 6;
     let omitted_count = messages.len().saturating_sub(MESSAGES_MAX);
     let shown = messages

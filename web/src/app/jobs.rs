@@ -1,4 +1,4 @@
-//! Handling of requests about the table of jobs. The page always runs what the table contains.
+//! Handling of requests about the table of jobs. The page runs the table's jobs, unless it is empty.
 
 use super::App;
 use crate::browser;
@@ -10,7 +10,7 @@ use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 
 impl App {
-    pub(super) fn change_jobs(&mut self, request: JobsRequest) {
+    /*>>on_jobs_request*/ pub(super) fn change_jobs(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
                 let current_jobs =

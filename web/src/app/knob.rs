@@ -8,7 +8,7 @@ use switchyard_picture::library::OpenError;
 use switchyard_picture::text::Text;
 
 impl App {
-    pub(super) fn turn_knob(&mut self, index: usize) {
+    /*>>select_knob_value*/ pub(super) fn turn_knob(&mut self, index: usize) {
         let frame = self.frame.clone();
         let comparison = self.knob_comparison.clone();
         let initial_state =
@@ -46,7 +46,7 @@ impl App {
 
     /// Plays `config` from the start, keeping the chosen speed. If the knob was changed, `knob`
     /// holds its state and the unchanged baseline configuration to compare with.
-    pub(super) fn rerun(
+    /*>>rerun_from_start*/ pub(super) fn rerun(
         &mut self,
         config: RunConfig,
         knob: Option<(KnobState, RunConfig)>,

@@ -12,10 +12,10 @@ use switchyard_picture::theme::Theme;
 use yew::Context;
 
 /// Time limit for finding the next cue (a point at which the presentation pauses), in milliseconds.
-const SEARCH_MS: f64 = 2_000.0;
+/*>>CUE_SEARCH_LIMIT_MS*/ const SEARCH_MS: f64 = 2_000.0;
 
 impl App {
-    pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
+    /*>>on_presentation_request*/ pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
         let presentation = self.ui.presentation;
         match (request, presentation) {
             (PresentRequest::Begin, _) => {

@@ -5,15 +5,15 @@ use crate::stage::paint::Painter;
 use web_sys::Document;
 
 impl App {
-    pub(super) fn collect_lanes(&mut self, document: &Document) {
+    /*>>collect_lane_elements*/ pub(super) fn collect_lanes(&mut self, document: &Document) {
         let new_lanes = self.frame.protocol_frames.iter().skip(self.lane_painters.len());
         self.lane_painters.extend(new_lanes.map(|lane| Painter::new(lane.side)));
         self.lane_painters.iter_mut().for_each(|painter| painter.collect_elements(document));
     }
 
-    pub(super) fn paint_lanes(&mut self, document: &Document, measure: bool) {
+    pub(super) fn paint_lanes(&mut self, document: &Document, should_measure: bool) {
         for (painter, lane) in self.lane_painters.iter_mut().zip(&self.frame.protocol_frames) {
-            if measure {
+            if should_measure {
                 painter.measure(document);
             }
             painter.paint_stage(document, lane.session().world(), &self.tiles);

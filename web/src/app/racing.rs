@@ -47,7 +47,7 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
 /// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the
 /// lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue
 /// discipline.
-pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
+/*>>initial_lane_choices*/ pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
         let rivals = rivals::rival_keys(role)
@@ -81,7 +81,7 @@ pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice
 
 /// Returns a lane that differs from `choices`: the first lane's policies with the first discipline
 /// in `Queue::TABLE` that no lane uses.
-fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
+/*>>next_lane_choice*/ fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
     let is_used = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
     let unused_queue = Queue::TABLE
         .iter()
@@ -96,7 +96,7 @@ fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
 
 impl App {
     /// Opens the race with lanes that suit the scenario, or closes it.
-    pub(super) fn open_race(&mut self, open: bool) {
+    /*>>set_race_open*/ pub(super) fn open_race(&mut self, open: bool) {
         self.sweep_worker = None;
         self.player.end_race();
         self.ui_mut().race = None;
@@ -158,7 +158,7 @@ impl App {
         false
     }
 
-    pub(super) fn change_lanes(&mut self, request: LaneRequest) {
+    /*>>on_lane_request*/ pub(super) fn change_lanes(&mut self, request: LaneRequest) {
         let scenario_policies = self.player.session().borrow().scenario().policies.clone();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
@@ -203,7 +203,7 @@ impl App {
         }
     }
 
-    pub(super) fn change_sweep(&mut self, cx: &Context<Self>, request: SweepRequest) {
+    /*>>on_sweep_request*/ pub(super) fn change_sweep(&mut self, cx: &Context<Self>, request: SweepRequest) {
         let config = self.player.session().borrow().to_config();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
@@ -230,7 +230,7 @@ impl App {
     }
 
     /// Handles a message from the sweep's background worker.
-    pub(super) fn on_worker_message(&mut self, message: WorkerMessage) {
+    /*>>on_sweep_message*/ pub(super) fn on_worker_message(&mut self, message: WorkerMessage) {
         // Ignore late messages from a worker that has been terminated.
         if self.sweep_worker.is_none() {
             return;

@@ -36,7 +36,7 @@ fn parse_role(key: &str) -> Option<Role> {
 }
 
 impl App {
-    pub(super) fn change_script(&mut self, request: ScriptRequest) {
+    /*>>on_script_request*/ pub(super) fn change_script(&mut self, request: ScriptRequest) {
         match request {
             ScriptRequest::Open(role) => self.open_editor(role),
             ScriptRequest::Sample(role) => self.open_sample(role),
@@ -57,14 +57,14 @@ impl App {
     }
 
     /// Opens the editor for the URL's `write` parameter. Returns `false` if the URL names no role.
-    pub(super) fn open_editor_link(&mut self) -> bool {
+    /*>>open_editor_from_url*/ pub(super) fn open_editor_link(&mut self) -> bool {
         address::script_role()
             .and_then(|key| parse_role(&key))
             .map(|role| self.open_sample(role))
             .is_some()
     }
 
-    /// Opens a `.rhai` file in the editor of the role whose function it defines.
+    /// Opens a `.rhai` file in the editor of the role whose function it defines, or else in the editor that is already open.
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source =
             String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
@@ -162,7 +162,7 @@ impl App {
 
     /// Returns the current run's configuration, including manual inputs, with `script` as the
     /// policy for `role`. A code exercise uses its own configuration instead.
-    fn with_script(&self, role: Role, script: Script) -> RunConfig {
+    /*>>config_with_script*/ fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
         if let Some(coding) =
             self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
@@ -179,7 +179,7 @@ impl App {
 
     /// Replaces the run and seeks to the same simulated time, so that two versions can be compared.
     /// A finished run is shown at its end.
-    fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
+    /*>>rerun_to_current_time*/ fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
         let was_playing = self.player.playing();
         let speed = self.player.speed_override();
         let at = self.player.destination();

@@ -14,7 +14,7 @@ const PANEL_INTERVAL_FACTOR: f64 = 6.0;
 /// Maximum interval between renderings of the panels during playback, in milliseconds.
 const PANEL_INTERVAL_MAX_MS: f64 = 500.0;
 /// Time budget for simulation in each frame, in milliseconds. The rest of the frame is for drawing.
-const SIMULATING_MS: f64 = 8.0;
+/*>>SIMULATION_BUDGET_MS*/ const SIMULATING_MS: f64 = 8.0;
 /// Time budget in each frame for precomputing the run while the UI is waiting for the result, in
 /// milliseconds.
 const COMPUTE_AHEAD_MS: f64 = 32.0;
@@ -105,7 +105,7 @@ impl App {
 
     /// Requests the next animation frame during playback, while lanes catch up, and while the run
     /// is being precomputed.
-    pub(super) fn request_frame(&mut self) {
+    /*>>request_animation_frame*/ pub(super) fn request_frame(&mut self) {
         if self.player.playing() {
             self.animation_frame.request();
             return;
@@ -117,7 +117,7 @@ impl App {
     }
 
     /// Sets the interval until the next rendering of the panels from the duration of the last one.
-    pub(super) fn pace_panels(&mut self) {
+    /*>>update_panel_interval*/ pub(super) fn pace_panels(&mut self) {
         let render_ms = browser::now_ms() - self.render_start_ms;
         self.panel_pause_ms =
             (render_ms * PANEL_INTERVAL_FACTOR).clamp(PANEL_INTERVAL_MIN_MS, PANEL_INTERVAL_MAX_MS);

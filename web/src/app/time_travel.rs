@@ -14,7 +14,7 @@ use switchyard_picture::{timeline, wording};
 use yew::Context;
 
 /// Time limit for finding the target event of a jump, in milliseconds.
-const SEARCH_MS: f64 = 2_500.0;
+/*>>JUMP_SEARCH_LIMIT_MS*/ const SEARCH_MS: f64 = 2_500.0;
 
 impl App {
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
@@ -46,7 +46,7 @@ impl App {
         self.ui_mut().dialog = Dialog::None;
     }
 
-    pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
+    /*>>jump_to_event*/ pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
         let start_ms = browser::now_ms();
         match self.player.jump(kind, direction == Direction::Forward, || {
             browser::now_ms() - start_ms > SEARCH_MS
@@ -69,8 +69,7 @@ impl App {
     pub(super) fn explain_event(&mut self, seq: Seq) {
         self.visit_event(seq);
         self.ui_mut().explained_event = Some(seq);
-        // The drawer and narrow layouts show one pane at a time, so switch to the inspector, which
-        // lists the causes.
+        // Switch to the inspector, which lists the causes, if it shares a drawer with the panels, or if the event is the safety violation and the stage pane is selected.
         if browser::has_drawer()
             || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage
         {
@@ -95,7 +94,7 @@ impl App {
     }
 
     /// Pauses, seeks to the event `seq` and selects it.
-    pub(super) fn visit_event(&mut self, seq: Seq) {
+    /*>>seek_to_event*/ pub(super) fn visit_event(&mut self, seq: Seq) {
         self.player.set_playing(false);
         let at = self.player.session().borrow().trace().get(seq).map(|event| event.at);
         if let Some(at) = at {

@@ -41,7 +41,7 @@ impl SearchPool {
     ///
     /// # Errors
     /// Returns an error if the search rejects the outcome or a trial cannot be sent.
-    pub fn on_tried(
+    /*>>on_trial_finished*/ pub fn on_tried(
         &mut self,
         trial: FewestTrial,
         outcome: FewestOutcome,

@@ -16,7 +16,7 @@ const JOBS_MAX: usize = 12;
 
 /// Renders the dashboard below the stage while the panels are closed, unless another dashboard is
 /// shown there.
-pub(crate) fn board(scene: &Scene) -> Html {
+/*>>dashboard*/ pub(crate) fn board(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
         if !scene.ui.shows_details() && scene.ui.embed.is_none() && metrics.resilience.is_none() && metrics.elastic.is_none() {
@@ -27,7 +27,7 @@ pub(crate) fn board(scene: &Scene) -> Html {
 }
 
 /// Renders the jobs, the queues and the key metrics. Renders nothing for a run without batch jobs.
-pub(crate) fn section(scene: &Scene) -> Html {
+/*>>dashboard_content*/ pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
     let is_listed = |job: &&BatchJobView| {
         view.jobs.len() <= JOBS_MAX
@@ -71,7 +71,7 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
     metrics
 }
 
-fn job(scene: &Scene, job: &BatchJobView) -> Html {
+/*>>job_row*/ fn job(scene: &Scene, job: &BatchJobView) -> Html {
     let status = match job.status {
         BatchStatus::Expected => scene.translate(Text::JobExpected).to_owned(),
         BatchStatus::Waiting if job.held > 0 => {
@@ -102,7 +102,7 @@ fn localised_name(scene: &Scene, name: &str) -> String {
     text::class_name(scene.ui.lang, &scene.frame.session().scenario().title, name).to_owned()
 }
 
-fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
+/*>>stage_progress_bar*/ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
     let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
@@ -116,6 +116,7 @@ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Ht
     ] {
         status_parts.extend((count > 0).then(|| scene.fill(text, &[&count.to_string()])));
     }
+    // The style sheet has 8 class colours, `c-0` to `c-7`.
     html! {
         <div class={format!("c-{}", class.0 % 8)} data-testid="batch-stage">
             <div class="batch-bar" aria-hidden="true">
@@ -129,7 +130,7 @@ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Ht
     }
 }
 
-fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
+/*>>queue_row*/ fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
     let percent = |share: f64| format_decimal(share * 100.0, 2);
     html! {
         <li data-testid="batch-queue">

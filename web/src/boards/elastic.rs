@@ -19,7 +19,7 @@ const AXIS_END_MIN: Time = Time(15_000_000);
 
 /// Renders the dashboard below the stage while the panels are closed, unless the resilience
 /// dashboard is shown there.
-pub(crate) fn board(scene: &Scene) -> Html {
+/*>>dashboard*/ pub(crate) fn board(scene: &Scene) -> Html {
     html! {
         if !scene.ui.shows_details() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {
             { resilience::styles() }
@@ -29,7 +29,7 @@ pub(crate) fn board(scene: &Scene) -> Html {
 }
 
 /// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or data.
-pub(crate) fn section(scene: &Scene) -> Html {
+/*>>dashboard_content*/ pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
     let axis_end =
         ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until);
@@ -83,6 +83,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 
 /// Returns a chart for each feature that the run uses.
 fn charts(view: &ElasticView, axis_end: Time) -> Vec<Chart> {
+    // The trend's lines are: 0 desired containers, 1 ready containers, 2 nodes in service, 3 the bill, 4 data moved, 5 pending shard copies.
     let line = |index: usize, style, name| Line::new(style, name, &view.trend.lines[index]);
     let chart = |title, lines| Chart {
         buckets_max: 240.0,

@@ -35,7 +35,7 @@ pub fn styles() -> Html {
 }
 
 /// Renders the main sections of the resilience panel below the stage while the panels are closed.
-pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
+/*>>dashboard*/ pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
             { styles() }
@@ -46,7 +46,7 @@ pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
     }
 }
 
-pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
+/*>>dashboard_content*/ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
             { supervision::alarms(scene, &view.alarms) }
@@ -89,12 +89,12 @@ pub fn lane_chart<'a>(
 }
 
 /// Returns the end of the charts' time axis, which grows in occasional large steps.
-fn axis_end(scene: &Scene) -> Time {
+/*>>time_axis_end*/ fn axis_end(scene: &Scene) -> Time {
     ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until)
 }
 
 /// Renders metrics in large type. Each entry holds a test ID, a label and a value.
-fn large_metrics<const N: usize>(
+/*>>metric_tiles*/ fn large_metrics<const N: usize>(
     scene: &Scene,
     metrics: [(&'static str, Text, String); N],
 ) -> Html {

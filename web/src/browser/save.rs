@@ -65,7 +65,7 @@ pub fn png(svg: &str, scale: u32, name: String, on_error: Callback<String>) {
     });
 }
 
-async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
+/*>>rasterise_and_download*/ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(address);
     JsFuture::from(image.decode()).await?;

@@ -19,13 +19,13 @@ use yew::{Callback, Event, Html, PointerEvent, TargetCast, classes, component, h
 
 /// Maximum number of other branches drawn below the timeline. The dialog lists all branches.
 const ROWS_MAX: usize = 3;
-/// The height of a row in the drawing, and of the space above the first.
+/// The height of a row in the drawing, in SVG units.
 const ROW_HEIGHT: usize = 10;
 /// Maximum number of inputs listed for a branch in the dialog.
 const INPUTS_MAX: usize = 6;
 
 /// Returns the display name of `branch`.
-pub fn name(lang: Lang, branch: &BranchView) -> String {
+/*>>branch_name*/ pub fn name(lang: Lang, branch: &BranchView) -> String {
     match (&branch.name, branch.parent) {
         (Some(name), _) => name.to_string(),
         (None, None) => lang.translate(Text::FirstBranch).to_owned(),
@@ -36,7 +36,7 @@ pub fn name(lang: Lang, branch: &BranchView) -> String {
 }
 
 /// Returns the display name of the branch `id`, or an empty string if there is no such branch.
-pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
+/*>>branch_name_by_id*/ pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
     frame
         .branches
         .iter()
@@ -93,8 +93,7 @@ pub fn action_label(lang: Lang, action: &Deed) -> String {
     lang.translate(text).to_owned()
 }
 
-/// Returns the time at which `other` diverges from `current`: the first input that only one of them
-/// has, or the point at which one was forked from the other.
+/// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other, whichever is earlier. Without either, returns the time up to which both have been simulated.
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
     let shared = current
         .inputs
@@ -122,13 +121,14 @@ pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
 
 /// Renders the other branches below the timeline, each starting where it diverges from the current
 /// one. Clicking a branch switches to it.
-pub fn tree(scene: &Scene) -> Html {
+/*>>branch_tree*/ pub fn tree(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else {
         return html! {};
     };
     let others: Vec<_> = frame.branches.iter().filter(|branch| branch.id != frame.branch).collect();
     let shown = &others[others.len().saturating_sub(ROWS_MAX)..];
+    // The drawing is 1,000 units wide, so a tenth of a position is a percentage.
     let x_at =
         |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
     let height = ROW_HEIGHT * shown.len();
@@ -227,7 +227,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
 
 /// Returns a callback that seeks to the time under the pointer. The element that matches `selector`
 /// (the rail) spans the time from zero to `end_time`.
-pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callback<PointerEvent> {
+/*>>seek_to_pointer_callback*/ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callback<PointerEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |event: PointerEvent| {
         // Yew attaches the listener to the page's root, so the event's `currentTarget` is not the
@@ -237,6 +237,7 @@ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callbac
             .and_then(|target| target.closest(selector).ok());
         let Some(rail) = ancestor.flatten() else { return };
         let is_move = event.type_() == "pointermove";
+        // Only the primary button seeks.
         if (is_move && event.buttons() & 1 == 0) || event.button() > 0 {
             return;
         }
@@ -264,7 +265,7 @@ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callbac
 
 /// Renders the branch selector, the button for the branches dialog and the compare button. Renders
 /// nothing if there is only one branch.
-pub fn chooser(scene: &Scene) -> Html {
+/*>>branch_selector*/ pub fn chooser(scene: &Scene) -> Html {
     let frame = &scene.frame;
     if frame.branches.len() < 2 {
         return html! {};

@@ -93,7 +93,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
     }
 }
 
-fn jumps(scene: &Scene, kind: EventCategory) -> Html {
+/*>>jump_buttons*/ fn jumps(scene: &Scene, kind: EventCategory) -> Html {
     let name = scene.translate(category_text(kind));
     let button = |direction: Direction, text: Text, icon_name: &'static str, key: &str| {
         let label = scene.fill(text, &[name]);

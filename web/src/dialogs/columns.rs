@@ -25,7 +25,7 @@ const COLUMNS: [(&str, Text, &str); 11] = [
 const JOB_COLUMN_COUNT: usize = 5;
 
 /// Renders the column mapping dialog.
-pub fn columns(scene: &Scene) -> Html {
+/*>>column_mapping_dialog*/ pub fn columns(scene: &Scene) -> Html {
     let Some(mapping) = &scene.ui.column_mapping else { return Html::default() };
     // An option's value is the number of its heading, counted from 1; 0 is none.
     let mut options = vec![("0".to_owned(), scene.translate(Text::ColumnsNone).to_owned())];

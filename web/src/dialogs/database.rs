@@ -15,7 +15,7 @@ use yew::{Html, html};
 const CHARS_MAX: usize = 160;
 
 /// Renders the database dialog.
-pub fn database(scene: &Scene) -> Html {
+/*>>database_dialog*/ pub fn database(scene: &Scene) -> Html {
     html! { <dialog::Listing ..scene.clone() /> }
 }
 

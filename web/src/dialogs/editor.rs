@@ -13,7 +13,7 @@ use web_sys::{Element, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 
 /// The scenario editor component.
-pub struct Editor {
+/*>>ScenarioEditor*/ pub struct Editor {
     text: String,
     /// The YAML of the current run, including manual inputs.
     original: String,
@@ -102,7 +102,7 @@ impl Component for Editor {
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
         let bad_line =
-            error.as_ref().and_then(|error| error.place).map(|position| position.0 as usize);
+            error.as_ref().and_then(|error| error.place).map(|(line, _)| line as usize);
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| Msg::Edited);
         let error_field = error.as_ref().filter(|error| !error.path.is_empty());

@@ -31,9 +31,9 @@ use web_sys::MessageEvent;
 use yew::{Component, Context, Html, html};
 
 /// The selectable widths of the preview, in CSS pixels. `None` is the full available width.
-const WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
+/*>>PREVIEW_WIDTHS*/ const WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
 /// The heights that the user may choose, in CSS pixels. The custom element accepts the same range.
-const HEIGHTS: std::ops::RangeInclusive<u32> = 120..=4_000;
+/*>>HEIGHT_RANGE*/ const HEIGHTS: std::ops::RangeInclusive<u32> = 120..=4_000;
 /// File name of the still picture when it is stored next to the host page.
 const PICTURE_FILE: &str = "switchyard-figure.svg";
 /// File name of the run when it is stored next to the host page.
@@ -64,7 +64,7 @@ impl PictureLocation {
 /// Download sizes for a visitor of the host page, in bytes as a static host sends them. The build
 /// writes them to `embed/sizes.json`.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Deserialize)]
-pub struct Sizes {
+/*>>DownloadSizes*/ pub struct Sizes {
     /// Size of the custom element's script, which is fetched before the player is started.
     element: u32,
     /// Size of the files fetched when the player is started.
@@ -82,7 +82,7 @@ pub enum Msg {
     /// Selects the panel below the stage, if any.
     Panel(Option<Tab>),
     /// Sets whether the player opens at the current simulated time instead of the start.
-    Now(bool),
+    /*>>StartAtCurrentTime*/ Now(bool),
     /// Sets whether playback starts automatically.
     Autoplay(bool),
     /// Sets whether the playback controls are shown.
@@ -98,7 +98,7 @@ pub enum Msg {
     /// Sets the width of the preview.
     Width(Option<u32>),
     /// Sets whether the preview runs the player instead of showing the still picture.
-    Run(bool),
+    /*>>RunPreview*/ Run(bool),
     /// The previewed player reported its preferred height.
     PreviewHeight(u32),
     /// A message from the background worker.
@@ -114,9 +114,9 @@ pub enum Msg {
     /// Downloads the run.
     SaveRun,
     /// Downloads everything as one offline HTML file.
-    SaveAll,
+    /*>>SaveOfflinePage*/ SaveAll,
     /// The result of fetching the template of the offline HTML file.
-    Loaded(Result<Rc<str>, String>),
+    /*>>TemplateLoaded*/ Loaded(Result<Rc<str>, String>),
 }
 
 /// The dialog that generates a snippet for embedding the run in another page.
@@ -126,12 +126,12 @@ pub struct EmbedDialog {
     /// The run as an encoded link that opens at time zero.
     link_at_start: String,
     /// The scenario's key, if it is a built-in scenario without manual inputs.
-    key: Option<&'static str>,
+    /*>>builtin_key*/ key: Option<&'static str>,
     at: Time,
     title: String,
     starts_now: bool,
     form: SnippetForm,
-    embed: EmbedLayout,
+    /*>>layout*/ embed: EmbedLayout,
     autoplay: bool,
     theme: Option<Theme>,
     lang: Option<Lang>,
@@ -144,12 +144,12 @@ pub struct EmbedDialog {
     svg: Option<Rc<str>>,
     /// Number of pictures requested from the worker and not yet received.
     pending_count: usize,
-    background: Option<BackgroundWorker>,
+    /*>>worker*/ background: Option<BackgroundWorker>,
     sizes: Option<Sizes>,
     copied: Option<bool>,
     /// Whether the template of the offline file is being fetched.
     is_fetching_template: bool,
-    problem: Option<String>,
+    /*>>error*/ problem: Option<String>,
     _listener: Option<EventListener>,
 }
 
@@ -346,7 +346,7 @@ impl EmbedDialog {
 
     /// Returns whether the run must be a file next to the host page. Only the custom element can
     /// fetch such a file; an iframe cannot.
-    fn is_sibling_file(&self) -> bool {
+    /*>>needs_separate_run_file*/ fn is_sibling_file(&self) -> bool {
         self.form == SnippetForm::Element
             && self.key.is_none()
             && self.run_link().len() > share::FRAGMENT_MAX
@@ -369,6 +369,7 @@ impl EmbedDialog {
     }
 
     fn location(&self) -> PictureLocation {
+        // Base64 turns 3 bytes into 4.
         let fits_inline = || self.svg.as_ref().is_some_and(|svg| svg.len() < PICTURE_LIMIT * 3 / 4);
         let default_location = || match self.key {
             Some(_) => PictureLocation::Site,
@@ -408,7 +409,7 @@ impl EmbedDialog {
 
     /// Requests a still picture with the chosen options from the worker, which is fetched on first
     /// use.
-    fn draw(&mut self, cx: &Context<Self>) {
+    /*>>request_picture*/ fn draw(&mut self, cx: &Context<Self>) {
         let colour_scheme =
             if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
         let job = Job::Write(ExportRequest {
@@ -457,7 +458,7 @@ impl EmbedDialog {
         cx.link().send_future(async { Msg::Copied(is_copied.await) });
     }
 
-    fn fetch(&mut self, cx: &Context<Self>) {
+    /*>>fetch_offline_template*/ fn fetch(&mut self, cx: &Context<Self>) {
         self.is_fetching_template = true;
         let link = cx.link().clone();
         spawn_local(async move {

@@ -29,7 +29,7 @@ pub enum Msg {
     /// Selects the kind of figure.
     Kind(Kind),
     /// Selects the colour scheme.
-    SetBackground(ColourScheme),
+    /*>>SetColourScheme*/ SetBackground(ColourScheme),
     /// Selects the scale factor of the PNG.
     Scale(u32),
     /// Sets whether the figure has a caption.
@@ -39,9 +39,9 @@ pub enum Msg {
     /// A message from the background worker.
     FromWorker(WorkerMessage),
     /// Downloads the figure, as a PNG if `true` and as an SVG otherwise.
-    Save(bool),
+    /*>>SaveFigure*/ Save(bool),
     /// Downloads the run's data in this format.
-    Write(DataExport),
+    /*>>SaveData*/ Write(DataExport),
     /// Conversion to PNG failed with this message.
     Failed(String),
 }
@@ -53,7 +53,7 @@ enum ExportPurpose {
 }
 
 /// The export dialog component.
-pub struct Export {
+/*>>ExportDialog*/ pub struct Export {
     /// The run as an encoded link, at the time when the dialog was opened.
     run: String,
     /// The simulated time of the export, formatted for file names.
@@ -66,8 +66,8 @@ pub struct Export {
     svg: Option<Rc<str>>,
     /// The purposes of the pending requests, in the order in which the worker answers them.
     pending: VecDeque<ExportPurpose>,
-    background: Option<BackgroundWorker>,
-    problem: Option<String>,
+    /*>>worker*/ background: Option<BackgroundWorker>,
+    /*>>error*/ problem: Option<String>,
 }
 
 impl Component for Export {

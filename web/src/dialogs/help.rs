@@ -7,7 +7,7 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the help dialog.
-pub fn help(scene: &Scene) -> Html {
+/*>>help_dialog*/ pub fn help(scene: &Scene) -> Html {
     let group = |group: Group, title: Text| {
         let listed = ACTIONS.iter().filter(|action| action.group == group);
         html! {

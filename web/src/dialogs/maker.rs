@@ -64,11 +64,11 @@ pub struct Edit(Box<dyn FnOnce(&mut Draft)>);
 pub struct ExerciseMaker {
     draft: Draft,
     /// The input kinds that the form offers for the draft's scenario.
-    actions: Vec<&'static str>,
-    conditions: Rc<[GoalRow]>,
+    /*>>offered_inputs*/ actions: Vec<&'static str>,
+    /*>>suggested_goals*/ conditions: Rc<[GoalRow]>,
     /// The policy roles that have an effect in the draft's scenario. A scripted role comes first.
     roles: Vec<Role>,
-    built: Result<(Assignment, Solvability), String>,
+    /*>>build_result*/ built: Result<(Assignment, Solvability), String>,
     status: String,
     /// Listener that blurs the focused field before a reload, so that its edit is saved too.
     _unload_listener: Option<EventListener>,
@@ -220,7 +220,7 @@ impl ExerciseMaker {
         }
     }
 
-    fn handouts(&self, cx: &Context<Self>, assignment: &Assignment) -> Html {
+    /*>>distribution_options*/ fn handouts(&self, cx: &Context<Self>, assignment: &Assignment) -> Html {
         let scene = cx.props();
         let link = address::exercise_url(&assignment.link());
         let handout = |label: Text, id: &'static str, text: String| {

@@ -1,4 +1,4 @@
-//! The menu: all page actions that have no button of their own, with their keyboard shortcuts.
+//! The menu: the page's actions with their keyboard shortcuts, and the display settings.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Layout, Scene};
@@ -35,7 +35,7 @@ const GROUPS: [&[(&str, &str)]; 4] = [
 ];
 
 /// Renders the menu.
-pub fn menu(scene: &Scene) -> Html {
+/*>>menu_dialog*/ pub fn menu(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let theme = scene.fill(Text::Theme, &[scene.translate(ui.theme.label())]);
     let auto_slowdown = Layout { auto_slowdown: !ui.layout.auto_slowdown, ..ui.layout };

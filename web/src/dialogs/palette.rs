@@ -21,7 +21,7 @@ use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Component, Context, Html, InputEvent, KeyboardEvent, TargetCast, html};
 
 /// Number of match ranks (see `rank`). Entries that match less well are not listed.
-const RANK_MAX: u8 = 3;
+/*>>RANK_COUNT*/ const RANK_MAX: u8 = 3;
 /// Maximum number of tasks listed.
 const TASKS_MAX: usize = 30;
 /// Number of entries that Page Up and Page Down move by.
@@ -29,7 +29,7 @@ const PAGE_STEP: usize = 10;
 
 /// The effect of choosing an entry.
 #[derive(Clone)]
-enum Pick {
+/*>>EntryEffect*/ enum Pick {
     /// An action, whose command is determined when the entry is chosen.
     Action(&'static Action),
     /// A command, and the ID of the element to focus afterwards.
@@ -44,9 +44,9 @@ struct Entry {
     label: String,
     /// An alternative name that the query can match.
     alias: &'static str,
-    pick: Pick,
+    /*>>effect*/ pick: Pick,
     /// The reason why the entry is currently unavailable, if it is.
-    reason: Option<String>,
+    /*>>unavailable_reason*/ reason: Option<String>,
 }
 
 /// A message to the palette.
@@ -220,6 +220,7 @@ impl Palette {
 /// Returns the entries that match `query`, with the best matches first and unavailable actions
 /// last.
 fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
+    // One bucket per rank for the available entries, then one per rank for the unavailable ones.
     let mut ranks: [Vec<Entry>; 2 * RANK_MAX as usize] = Default::default();
     let mut add_entry = |entry: Entry| {
         if let Some(rank) = rank(query, &entry.label, entry.alias) {
@@ -337,8 +338,7 @@ fn search_entry(page: &JsValue) -> Option<Entry> {
     })
 }
 
-/// Returns how well the lower-case `query` matches `label` or `alias`: 0 if each query word starts
-/// a word, 1 if each is a substring, 2 if each is a subsequence, and `None` otherwise.
+/// Returns how well the lower-case `query` matches `label` or `alias`, which is the rank of its worst word: 0 if the word's first occurrence starts a word (a non-ASCII word may occur anywhere), 1 for another substring, 2 for a subsequence, and `None` otherwise.
 fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     let label = label.to_ascii_lowercase();
     let rank_against = |text: &str| {
@@ -349,7 +349,7 @@ fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     [rank_against(&label), rank_against(alias)].into_iter().flatten().min()
 }
 
-fn distance(word: &str, text: &str) -> Option<u8> {
+/*>>word_rank*/ fn distance(word: &str, text: &str) -> Option<u8> {
     if let Some(at) = text.find(word) {
         let starts_word =
             text[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric());

@@ -29,7 +29,7 @@ pub enum Msg {
     /// Renames a run. Holds the run's ID and the new name.
     Rename(String, String),
     /// Converts the closed tab's autosave with this ID to a saved run.
-    Keep(String),
+    /*>>KeepAutosave*/ Keep(String),
     /// Deletes a run.
     Delete(String),
     /// A run was deleted. Holds its entry and its encoded link, so that it can be restored.
@@ -41,7 +41,7 @@ pub enum Msg {
     /// Imports the runs in these files.
     Import(Vec<web_sys::File>),
     /// Progress in drawing a thumbnail.
-    Drawn(PictureMsg),
+    /*>>Thumbnail*/ Drawn(PictureMsg),
     /// A storage operation finished, with a status message or an error.
     Done(Result<String, StorageError>),
 }
@@ -53,8 +53,8 @@ pub struct SavedRunsDialog {
     /// The status message of the last operation.
     status: String,
     deleted: Vec<(SavedRun, String)>,
-    pictures: Pictures,
-    name: NodeRef,
+    /*>>thumbnails*/ pictures: Pictures,
+    /*>>name_input*/ name: NodeRef,
 }
 
 impl Component for SavedRunsDialog {
@@ -187,7 +187,7 @@ impl SavedRunsDialog {
         self.listing.as_ref()?.entries.iter().find(|entry| entry.id == id)
     }
 
-    fn saved(&self) -> impl Iterator<Item = &SavedRun> {
+    /*>>saved_runs*/ fn saved(&self) -> impl Iterator<Item = &SavedRun> {
         self.listing
             .iter()
             .flat_map(|listing| &listing.entries)
@@ -239,7 +239,7 @@ impl SavedRunsDialog {
     }
 
     /// Converts the closed tab's autosave `id` to a saved run.
-    fn keep(&self, cx: &Context<Self>, id: &str) {
+    /*>>keep_autosave*/ fn keep(&self, cx: &Context<Self>, id: &str) {
         let Some(entry) = self.entry(id).cloned() else { return };
         let lang = cx.props().ui.lang;
         let existing: Vec<_> = self.saved().cloned().collect();
@@ -316,8 +316,8 @@ impl SavedRunsDialog {
                     { scene.translate(text) }</button>
             }
         };
-        let saved = entry.closed_tab.is_none();
-        let open = if saved { Text::Open } else { Text::Continue };
+        let is_saved = entry.closed_tab.is_none();
+        let open = if is_saved { Text::Open } else { Text::Continue };
         let fetch = Command::Saved(SaveCommand::Fetch(Box::new(entry.clone())));
         let onchange = {
             let id = id.clone();
@@ -329,7 +329,7 @@ impl SavedRunsDialog {
         html! {
             <li key={id.clone()} class="branch saved-run" data-testid="saved-run">
                 { self.pictures.show(id) }
-                if saved {
+                if is_saved {
                     <DraftInput value={entry.name.clone()}>
                         <input type="text" maxlength={NAME_MAX.to_string()} aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid="run-name" {onchange} />
                     </DraftInput>
@@ -337,14 +337,14 @@ impl SavedRunsDialog {
                     <strong>{ &name }</strong>
                 }
                 <p class="soft">
-                    if saved && entry.name != entry.localised_title(lang) { <span>{ entry.localised_title(lang) }</span> }
+                    if is_saved && entry.name != entry.localised_title(lang) { <span>{ entry.localised_title(lang) }</span> }
                     { for entry.describe(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
-                    <time datetime={iso}>{ scene.fill(if saved { Text::SavedWhen } else { Text::LeftWhen }, &[&local_time]) }</time>
+                    <time datetime={iso}>{ scene.fill(if is_saved { Text::SavedWhen } else { Text::LeftWhen }, &[&local_time]) }</time>
                 </p>
                 <span class="branch-verbs">
                     <button class="plain boxed" data-testid="open-run" aria-label={scene.fill(Text::BranchTells, &[&name, scene.translate(open)])}
                         onclick={scene.on(fetch)}>{ scene.translate(open) }</button>
-                    if saved {
+                    if is_saved {
                         { action_button("export", Text::SaveFileShort, |id| Msg::Export(Some(id))) }
                     } else {
                         { action_button("take", Text::SaveShort, Msg::Keep) }
@@ -356,7 +356,7 @@ impl SavedRunsDialog {
     }
 }
 
-/// Loads the list of stored runs, excluding the autosaves of open tabs, this one included.
+/// Loads the list of stored runs, excluding the autosaves of open tabs, this one included, and any autosave that the current URL already restores.
 fn load_listing(cx: &Context<SavedRunsDialog>) {
     let link = cx.link().clone();
     spawn_local(async move {

@@ -8,7 +8,7 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the template dialog.
-pub fn templates(scene: &Scene) -> Html {
+/*>>templates_dialog*/ pub fn templates(scene: &Scene) -> Html {
     let choice = |index: Option<usize>, key: &str, title: Text, hint: Text| {
         html! {
             <li><button data-testid={format!("template-{key}")} onclick={scene.on(Command::Build(BuildRequest::Open(index)))}>

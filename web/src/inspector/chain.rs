@@ -54,7 +54,7 @@ pub(super) fn CauseChain(props: &Props) -> Html {
 }
 
 /// Renders the event being explained: its card if it is a decision, and otherwise its description.
-fn event(scene: &Scene, explained: Seq) -> Html {
+/*>>explained_event_card*/ fn event(scene: &Scene, explained: Seq) -> Html {
     let card = decision_card::card(scene, explained);
     if card != html! {} {
         return card;

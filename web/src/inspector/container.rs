@@ -27,11 +27,13 @@ pub(super) fn ContainerTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
     let scan = use_mut_ref(|| (*id, EventScan::default()));
     let mut scan = scan.borrow_mut();
-    if scan.0 != *id {
-        *scan = (*id, EventScan::default());
-    }
-    scan.1.update(&scene.frame, |event| event.kind.container() == Some(*id));
-    let events: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
+    let (scanned_id, event_scan) = &mut *scan;
+if *scanned_id != *id {
+*scanned_id = *id;
+*event_scan = EventScan::default();
+}
+event_scan.update(&scene.frame, |event| event.kind.container() == Some(*id));
+let events: Vec<Seq> = event_scan.range(0..event_scan.len()).collect();
     let name = scene.frame.container_name(*id);
     html! {
         <>
@@ -58,6 +60,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
             format!("{} {}", format_trimmed(container.demand[resource], 2), scene.translate(name))
         })
         .collect();
+    // The style sheet has 8 class colours, `c-0` to `c-7`.
     html! {
         <>
             <header class="subject">
@@ -104,7 +107,7 @@ pub fn state_class(container: &ContainerView) -> &'static str {
 pub(super) fn container_rows(
     scene: &Scene,
     containers: &[&ContainerView],
-    with_service: bool,
+    hides_node: bool,
 ) -> Html {
     if containers.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
@@ -116,7 +119,7 @@ pub(super) fn container_rows(
                     <button data-testid={format!("container-{}", container.name)} onclick={scene.on(Command::Select(Selected::Container(container.id)))}>
                         <span class={format!("crate c-{} {}", container.service.0 % 8, state_class(container))}></span>
                         <span>{ &container.name }</span>
-                        <span class="soft">{ row_label(scene, container, with_service) }</span>
+                        <span class="soft">{ row_label(scene, container, hides_node) }</span>
                     </button>
                 </li>
             }) }
@@ -127,9 +130,9 @@ pub(super) fn container_rows(
     }
 }
 
-fn row_label(scene: &Scene, container: &ContainerView, with_service: bool) -> String {
+fn row_label(scene: &Scene, container: &ContainerView, hides_node: bool) -> String {
     let status = scene.translate(status_text(container.status));
-    match (container.node, with_service) {
+    match (container.node, hides_node) {
         (Some(node), false) => format!("{status} · {}", scene.frame.node_name(node)),
         _ => status.to_owned(),
     }

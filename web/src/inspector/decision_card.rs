@@ -87,7 +87,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     }
 }
 
-fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_count: u32) -> Html {
+/*>>candidate_table*/ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_count: u32) -> Html {
     if candidates.is_empty() {
         return html! {};
     }
@@ -147,7 +147,7 @@ fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[Candidate]) -> Strin
 }
 
 /// Describes the optimality gap: the distance between the chosen plan's score and `bound`.
-fn gap(lang: Lang, score_kind: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
+/*>>describe_optimality_gap*/ fn gap(lang: Lang, score_kind: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
     match Candidate::chosen_score(candidates).zip(score_kind) {
         Some((chosen, score_kind)) => {
             lang.fill(Text::SearchGap, &[&score_kind.format((chosen - bound).abs())])
@@ -156,12 +156,12 @@ fn gap(lang: Lang, score_kind: Option<ScoreKind>, candidates: &[Candidate], boun
     }
 }
 
-fn cause(scene: &Scene, event: &Event) -> Html {
+/*>>cause_link*/ fn cause(scene: &Scene, event: &Event) -> Html {
     let Some(cause) = event.cause else { return html! {} };
     html! { <>{ " ← " }<button class="link" onclick={scene.on(Command::ExplainEvent(cause))}>{ cause.to_string() }</button></> }
 }
 
-fn source(lang: Lang, source: &'static str) -> Html {
+/*>>citation_view*/ fn source(lang: Lang, source: &'static str) -> Html {
     if source.is_empty() {
         return html! {};
     }

@@ -17,7 +17,7 @@ use yew::{Classes, Html, Properties, classes, component, html, use_mut_ref};
 const SHOWN_NODES_MAX: usize = 60;
 
 /// Maximum cluster size at which a waiting task's placement preview is computed during playback.
-const CHECKED_NODES_MAX: usize = 200;
+/*>>LIVE_PREVIEW_NODES_MAX*/ const CHECKED_NODES_MAX: usize = 200;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -25,8 +25,7 @@ pub(super) struct Props {
     pub seq: Seq,
 }
 
-/// The most recently computed funnel, keyed by the session's edition and the decision's sequence
-/// number.
+/// The most recently computed funnel, keyed by the session's revision and the decision's sequence number.
 type CachedFunnel = Option<((u64, Seq), Rc<FunnelView>)>;
 
 /// Renders the funnel of a decision. Renders nothing if the decision did not use filters and
@@ -81,12 +80,12 @@ fn funnel_view(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
 fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
     let node_count = funnel.looked_at;
     let bar = |class: &'static str, name: String, remaining: u32, note: String| {
-        let width =
+        let width_per_mille =
             if node_count == 0 { 0 } else { u64::from(remaining) * 1_000 / u64::from(node_count) };
         html! {
             <li {class}>
                 <span class="stage-name">{ name }</span>
-                <span class="stage-bar" aria-hidden="true"><i ~style={format!("width:{}.{}%", width / 10, width % 10)}></i></span>
+                <span class="stage-bar" aria-hidden="true"><i ~style={format!("width:{}.{}%", width_per_mille / 10, width_per_mille % 10)}></i></span>
                 <b>{ remaining }</b><span class="soft">{ note }</span>
             </li>
         }
@@ -108,7 +107,7 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
 }
 
 /// Renders a note on tie-breaking if several nodes had the best score.
-fn tie(scene: &Scene, funnel: &FunnelView) -> Html {
+/*>>tie_note*/ fn tie(scene: &Scene, funnel: &FunnelView) -> Html {
     match (funnel.chosen, funnel.ties) {
         (None, _) | (_, 0 | 1) => html! {},
         (Some(_), ties) => {
@@ -167,7 +166,7 @@ fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
 }
 
 /// A node that passed all filters, with its scores.
-struct Scored<'a> {
+/*>>ScoredNode*/ struct Scored<'a> {
     node: NodeId,
     plugins: &'a [PluginScore],
     total: i64,
@@ -194,7 +193,7 @@ fn cell(scored: &Scored, plugin: Plugin, class: Classes) -> Html {
 }
 
 /// Renders the rejected nodes, grouped by the first filter that rejected them.
-fn rejected(scene: &Scene, funnel: &FunnelView) -> Html {
+/*>>rejected_nodes*/ fn rejected(scene: &Scene, funnel: &FunnelView) -> Html {
     let group = |filter: Filter| {
         let nodes = funnel.nodes.iter().filter_map(|node| match &node.outcome {
             Outcome::Rejected(reasons) => {

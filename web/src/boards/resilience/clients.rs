@@ -42,6 +42,7 @@ pub(super) fn recent_rates(trend: &Trend) -> Rates {
 
 pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
     let rates = recent_rates(&metrics.trend);
+    // Rates below 10 get one decimal place.
     let format_rate = |rate: f64| format_trimmed(rate, u32::from(rate < 10.0));
     let key_metrics = [
         ("asked", Text::AskedNow, format_rate(rates.requests)),
@@ -56,13 +57,13 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
 
 /// Renders the retry amplification of each layer, or returns `None` unless there are several
 /// layers.
-pub(super) fn layers(scene: &Scene, metrics: &ClientFigures) -> Option<Html> {
+/*>>amplification_by_layer*/ pub(super) fn layers(scene: &Scene, metrics: &ClientFigures) -> Option<Html> {
     let render_layer = |layer: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, layer.class), format_decimal(layer.amplification, 1)) }</span> };
     (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_layer) }</p> })
 }
 
 /// Renders the failure counts by reason. Each reason links to the last request that failed for it.
-pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
+/*>>failure_counts*/ pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
     let reason = |count: &FailureCount| {
         html! {
             <button key={count.reason as usize} class="link" data-testid="failure" title={scene.translate(Text::SeeWhy)} onclick={count.last.map(|seq| scene.on(Command::ExplainEvent(seq)))}>
@@ -77,7 +78,7 @@ pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
     }
 }
 
-pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
+/*>>layer_and_client_tables*/ pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
     let render_layer = |layer: &LayerFigures| {
         let counts = [
@@ -109,7 +110,7 @@ pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
 }
 
 /// Returns the CSS class and the label for the state of `client`.
-fn state(client: &ClientView) -> (&'static str, Text) {
+/*>>state_class_and_label*/ fn state(client: &ClientView) -> (&'static str, Text) {
     if client.retrying > 0 {
         ("retries", Text::ClientRetries)
     } else if client.open > 0 {
@@ -123,7 +124,7 @@ fn state(client: &ClientView) -> (&'static str, Text) {
 
 /// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed
 /// requests, and a dot per client if there are several.
-pub fn marks(scene: &Scene, metrics: &ClientFigures, class: ClassId) -> Html {
+/*>>client_indicators*/ pub fn marks(scene: &Scene, metrics: &ClientFigures, class: ClassId) -> Html {
     let sum = |read: fn(&LayerFigures) -> u64| {
         metrics.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()
     };

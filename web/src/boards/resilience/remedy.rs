@@ -47,9 +47,8 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     lanes.iter().filter(|_| lanes[0].policies == *base).filter_map(to_remedy).collect()
 }
 
-/// Returns the label and the command for stalling the last worker in service, which in a call chain
-/// is the innermost.
-fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
+/// Returns the label and the command for stalling the last worker that has not been removed, which in a call chain is the innermost. The command is `None` if the stall is not possible now.
+/*>>stall_action*/ fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
     let node = scene
         .frame
         .view
@@ -128,8 +127,7 @@ fn Headline(scene: &Scene) -> Html {
 /// A headline's text, and the label and command of its suggested action.
 type HeadlineParts = (String, Option<(String, Option<Command>)>);
 
-/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has
-/// client timeouts and remedies.
+/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has client timeouts and remedies, and also if the first worker that is not up is anything but paused.
 fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> {
     let frame = &scene.frame;
     let view = scene.frame.view.metrics.resilience.as_ref()?;
@@ -146,6 +144,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
             (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND))
         });
     }
+    // The service counts as failing until one second after an outage. Before the first outage, the criterion is a backlog of abandoned tasks above a quarter of a second's requests.
     let failing = if clients.outage > 0.0 {
         clients.calm < 1.0
     } else {

@@ -16,7 +16,7 @@ use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
+/*>>detection_section*/ pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
     let key_metrics = [
         (
             "time-to-detect",
@@ -35,13 +35,14 @@ pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
 
 /// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted
 /// where the worker was considered failed.
-pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
+/*>>suspicion_chart*/ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     let end_time = axis_end(scene);
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));
     let area = |line: &[f32], min: f32| {
         let values = line.iter().map(|value| if *value >= min { f64::from(*value) } else { 0.0 });
         Series::stepped("", bucket_points(values, trend.width), Style::default()).area_path(scale)
     };
+    // A worker is declared dead at suspicion level 1.
     let strip = |(node, line): (u16, &Vec<f32>)| {
         let name = scene.frame.node_name(NodeId(node));
         let [last, max] =
@@ -62,7 +63,7 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     }
 }
 
-pub(super) fn healing(scene: &Scene, metrics: &HealingFigures) -> Html {
+/*>>healing_counts*/ pub(super) fn healing(scene: &Scene, metrics: &HealingFigures) -> Html {
     use Text::{
         HealDrains, HealEjections, HealMigrations, HealPromotions, HealQuarantines,
         HealReplacements, HealRestarts, HealRollbacks, HealWithheld,
@@ -97,7 +98,7 @@ pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
     html! { if !alarms.is_empty() { <p class="row"><b>{ scene.translate(Text::Alarms) }</b>{ for alarms.iter().map(render_alarm) }</p> } }
 }
 
-pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
+/*>>availability_section*/ pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
     let share = |share: f64| {
         format!("{} %", format_trimmed(share * 100.0, if share < 0.9999 { 3 } else { 5 }))
     };
@@ -117,7 +118,7 @@ pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html
 }
 
 /// Renders a table of the availability (in nines), downtime and price for each number of spares.
-pub(super) fn spare_options(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
+/*>>spare_options_table*/ pub(super) fn spare_options(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
     let row = |option: &SpareOption| {
         vec![
             option.spares.to_string(),

@@ -11,7 +11,7 @@ use switchyard_database::{State, Sweep};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
 
-/// Maximum total number of rows in a sweep's charts. A larger sweep shows one metric at a time.
+/// The total number of chart rows above which a sweep shows one metric at a time.
 const ROWS_AT_ONCE: usize = 100;
 
 pub enum Msg {
@@ -21,7 +21,7 @@ pub enum Msg {
     Metric(usize),
 }
 
-pub struct Listing {
+/*>>DatabaseDialog*/ pub struct Listing {
     expanded: Option<i64>,
     metric_index: usize,
 }

@@ -58,6 +58,7 @@ fn title(lang: Lang, run: &Run) -> String {
 /// version does not have these policies.
 fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
     let Policies { queue, balance, place: placement, .. } = from_text(&run.policies).ok()?;
+    // Index 0 is the default placement policy, under which the balancer is named instead.
     let node_policy = match placement.index() {
         0 => policy_name::<Balance>(lang, balance.entry()),
         _ => policy_name::<Place>(lang, placement.entry()),
@@ -71,7 +72,7 @@ fn expectations(lang: Lang, run: &Run) -> Html {
         .iter()
         .filter(|(_, holds)| !holds)
         .take(LISTED_MAX)
-        .map(|claim| truncate(&claim.0))
+        .map(|(name, _)| truncate(name))
         .collect();
     match (run.claims.is_empty(), unmet.is_empty()) {
         (true, _) => html! {},

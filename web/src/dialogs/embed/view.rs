@@ -16,7 +16,7 @@ use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 
 impl EmbedDialog {
     /// Renders the option controls.
-    pub(super) fn choices(&self, cx: &Context<Self>) -> Html {
+    /*>>option_controls*/ pub(super) fn choices(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let option = |key: &str, text: Text| (key.to_owned(), scene.translate(text).to_owned());
@@ -91,7 +91,7 @@ impl EmbedDialog {
         }
     }
 
-    fn height(&self, cx: &Context<Self>) -> Html {
+    /*>>height_field*/ fn height(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let onchange = filter_callback(&cx.link().callback(Msg::Height), |event: Event| {
             let input = event.target_dyn_into::<HtmlInputElement>()?;
@@ -116,7 +116,7 @@ impl EmbedDialog {
 
     /// Renders the selector for the picture's location, and buttons for any files that must be
     /// downloaded.
-    fn files(&self, cx: &Context<Self>) -> Html {
+    /*>>file_controls*/ fn files(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let picture = self.svg.as_ref().map_or(0, |svg| data_url(svg).len());
@@ -162,7 +162,7 @@ impl EmbedDialog {
     }
 
     /// Renders the section for downloading everything as one offline HTML file.
-    pub(super) fn offline(&self, cx: &Context<Self>) -> Html {
+    /*>>offline_section*/ pub(super) fn offline(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let size_label =
             self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
@@ -219,7 +219,7 @@ impl EmbedDialog {
 
     /// Renders the player in an iframe. The iframe is keyed by its URL, because a running player
     /// does not pick up new options.
-    fn frame(&self) -> Html {
+    /*>>preview_iframe*/ fn frame(&self) -> Html {
         let src = format!("{}embed/#{}", address::site(), self.inline_options().query());
         let height = self.height.unwrap_or(self.preview_height.max(*HEIGHTS.start()));
         html! { <iframe key={src.clone()} {src} title={self.title.clone()} ~style={format!("height: {height}px")} /> }
@@ -241,7 +241,7 @@ impl EmbedDialog {
     }
 
     /// Renders the snippet, its length and the download sizes.
-    pub(super) fn result(&self, cx: &Context<Self>) -> Html {
+    /*>>snippet_section*/ pub(super) fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let markup = self.markup(scene.ui.lang);

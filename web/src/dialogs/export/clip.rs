@@ -54,24 +54,24 @@ pub enum Msg {
 struct ClipJob {
     extension: &'static str,
     name: String,
-    count: u32,
+    /*>>frame_count*/ count: u32,
     frames: Array,
     encoded: f64,
     /// The worker that draws the frames, or `None` once all are drawn.
-    background: Option<BackgroundWorker>,
+    /*>>worker*/ background: Option<BackgroundWorker>,
     /// Cancellation token. Encoding stops when it is dropped.
     alive: Rc<()>,
 }
 
-pub struct Clip {
+/*>>ClipExport*/ pub struct Clip {
     from: Time,
     to: Time,
-    /// The end of the run. Invariant: `from` and `to` are not after it.
+    /// The end of the run, or [`Time::NEVER`] if the scenario sets none. `from` and `to` are not after it.
     end: Time,
     length_secs: u32,
     width: u32,
     job: Option<ClipJob>,
-    problem: Option<String>,
+    /*>>error*/ problem: Option<String>,
 }
 
 impl Component for Clip {
@@ -82,6 +82,7 @@ impl Component for Clip {
         let session = cx.props().scene.frame.session();
         let end = session.scenario().until.unwrap_or(Time::NEVER);
         let default_span = Duration::from_secs(DEFAULT_SECS.into()).0;
+        // The start is rounded down to whole milliseconds.
         let from = Time(session.now().0.saturating_sub(default_span) / 1_000 * 1_000);
         let to = Time(from.0 + default_span).min(end);
         Self {

@@ -17,12 +17,12 @@ pub const SEEDS_MAX: u32 = 10;
 
 /// A test in the form: an upper bound on one of the role's metrics.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Bound {
+/*>>MetricBound*/ pub struct Bound {
     /// Index of the metric in `measures(role)`.
-    pub measure: usize,
+    /*>>metric_index*/ pub measure: usize,
     /// Index of the reference policy whose result `max` multiplies, or `None` if `max` is an
     /// absolute bound.
-    pub rival: Option<usize>,
+    /*>>reference_policy_index*/ pub rival: Option<usize>,
     pub max: f64,
 }
 
@@ -31,14 +31,13 @@ pub struct Bound {
 pub struct CodeExercise {
     pub role: Role,
     /// The source code that the student starts from.
-    pub start: String,
+    /*>>starter_code*/ pub start: String,
     pub seeds: u32,
     pub bounds: Vec<Bound>,
 }
 
 impl CodeExercise {
-    /// Creates the form for `role` with one test: the script must do as well as the built-in policy
-    /// that the editor compares it with.
+    /// Creates the form for `role` with one test: the script must do as well as the role's second reference policy, or its only one. If the role has none, the bound is absolute.
     pub fn new(role: Role) -> Self {
         let start = role.examples().next().map_or("", |example| example.source).to_owned();
         let rival = reference_policies(role).len().min(2).checked_sub(1);
@@ -47,7 +46,7 @@ impl CodeExercise {
 
     /// Writes the code exercise into `file`, and removes the teacher's script from the file's
     /// scenario.
-    pub fn fill(&self, file: &mut ExerciseFile, scenario: &Scenario) {
+    /*>>write_into*/ pub fn fill(&self, file: &mut ExerciseFile, scenario: &Scenario) {
         if let Some(policies) = file.scenario.get_mut("policies").and_then(Value::as_object_mut) {
             policies.retain(|key, policy| key != self.role.key() || policy.get("script").is_none());
         }

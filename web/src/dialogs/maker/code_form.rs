@@ -33,7 +33,7 @@ fn edit_bound<T>(index: usize, edit: fn(&mut Bound, T)) -> impl Fn(&mut Draft, T
 }
 
 /// Returns `names` as `<select>` options whose values are their indices.
-fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
+/*>>indexed_options*/ fn numbered<'a>(names: impl Iterator<Item = &'a str>) -> Vec<(String, String)> {
     names.enumerate().map(|(index, name)| (index.to_string(), name.to_owned())).collect()
 }
 
@@ -111,7 +111,7 @@ fn test_row(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, boun
     );
     let name = scene.fill(
         Text::MakeRemove,
-        &[metric_options.get(bound.measure).map_or("", |option| &option.1)],
+        &[metric_options.get(bound.measure).map_or("", |(_, label)| label)],
     );
     // A `<select>` ignores `selected` once the user has changed it, so the key recreates the rows
     // when one is added or removed.

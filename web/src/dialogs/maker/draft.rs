@@ -65,7 +65,7 @@ impl CapturedRun {
         }
     }
 
-    pub fn parsed(&self) -> Option<Scenario> {
+    /*>>parse_scenario*/ pub fn parsed(&self) -> Option<Scenario> {
         RunConfig::parse(&self.scenario.to_string()).ok().map(|config| config.scenario)
     }
 
@@ -79,7 +79,7 @@ impl CapturedRun {
 /// defaults.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Draft {
+/*>>ExerciseDraft*/ pub struct Draft {
     pub run: CapturedRun,
     pub is_prediction: bool,
     /// The settings of a code exercise. Never set together with `is_prediction`.
@@ -89,7 +89,7 @@ pub struct Draft {
     /// Whether the teacher's manual inputs become part of the exercise's scenario.
     pub keeps_inputs: bool,
     /// The kinds of input that the student may use.
-    pub may: Vec<String>,
+    /*>>allowed_inputs*/ pub may: Vec<String>,
     pub inputs_max: usize,
     pub goals: Vec<GoalRow>,
     pub choices: Vec<GoalRow>,
@@ -109,7 +109,7 @@ pub enum Solvability {
     /// The teacher's inputs or script solve the exercise.
     Solved,
     /// No solution is known.
-    Untried,
+    /*>>NoKnownSolution*/ Untried,
     /// The index of a prediction's correct choice, and the time at which it comes true.
     Answer(usize, Time),
 }
@@ -281,7 +281,7 @@ mod tests {
         session
     }
 
-    fn without_leader(session: &Session) -> Draft {
+    /*>>failover_draft*/ fn without_leader(session: &Session) -> Draft {
         let goals =
             vec![goal_row("no leader and control.offices >= 1"), goal_row("exactly 1 leader")];
         Draft {

@@ -14,7 +14,7 @@ use switchyard_picture::wording::exercise::label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Context, Event, Html, TargetCast, html};
 
-const KINDS: [(GoalKind, &str, Text); 3] = [
+/*>>GOAL_KINDS*/ const KINDS: [(GoalKind, &str, Text); 3] = [
     (GoalKind::Reach, "reach", Text::MakeReach),
     (GoalKind::Never, "never", Text::MakeNever),
     (GoalKind::End, "end", Text::MakeEnd),
@@ -97,7 +97,7 @@ impl ExerciseMaker {
         }
     }
 
-    fn run(&self, cx: &Context<Self>) -> Html {
+    /*>>run_fields*/ fn run(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
         let run = &draft.run;
@@ -133,7 +133,7 @@ impl ExerciseMaker {
         }
     }
 
-    fn allowed(&self, cx: &Context<Self>) -> Html {
+    /*>>allowed_input_fields*/ fn allowed(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
         let action = |name: &'static str| {

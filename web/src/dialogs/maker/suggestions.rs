@@ -11,7 +11,7 @@ use switchyard_picture::text::Text;
 const LEADERS_MAX: usize = 5;
 
 /// Returns the kinds of input that have an effect in a scenario with the nodes in `names`.
-pub fn actions(names: &Names<'_>) -> Vec<&'static str> {
+/*>>applicable_inputs*/ pub fn actions(names: &Names<'_>) -> Vec<&'static str> {
     let needs_control = |name: &str| ["timeout", "partition"].contains(&name);
     INPUTS.into_iter().filter(|name| !names.control.is_empty() || !needs_control(name)).collect()
 }
@@ -57,7 +57,7 @@ pub fn conditions(names: &Names<'_>) -> Vec<GoalRow> {
 
 /// Quotes `name` for use in a condition. A name such as `w1` needs no quotes, because it cannot be
 /// a keyword.
-fn quoted(name: &str) -> String {
+/*>>quote_if_needed*/ fn quoted(name: &str) -> String {
     let number = name.strip_prefix(|first: char| first.is_ascii_alphabetic()).unwrap_or_default();
     if number.parse::<u32>().is_ok() { name.to_owned() } else { format!("\"{name}\"") }
 }

@@ -14,12 +14,12 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Callback, Html, html};
 
 /// Maximum number of thumbnails. Runs further down the list have none.
-const PICTURES_MAX: usize = 30;
+/*>>THUMBNAILS_MAX*/ const PICTURES_MAX: usize = 30;
 /// Width at which thumbnails are drawn, in pixels. The dialog scales them down.
 const WIDTH: u32 = 960;
 
 /// The result of a step in drawing a thumbnail.
-pub enum PictureMsg {
+/*>>ThumbnailMsg*/ pub enum PictureMsg {
     /// The encoded link of the run being drawn, or `None` if it could not be loaded.
     Link(Option<String>),
     /// A message from the background worker.
@@ -28,13 +28,13 @@ pub enum PictureMsg {
 
 /// The finished thumbnails, and the queue of runs that still need one.
 #[derive(Default)]
-pub struct Pictures {
+/*>>Thumbnails*/ pub struct Pictures {
     /// Thumbnail URLs by run ID. The value is `None` for a run that cannot be drawn.
     cache: BTreeMap<String, Option<AttrValue>>,
     waiting: VecDeque<String>,
     /// ID of the run being drawn.
     current: Option<String>,
-    background: Option<BackgroundWorker>,
+    /*>>worker*/ background: Option<BackgroundWorker>,
 }
 
 impl Pictures {
@@ -52,7 +52,7 @@ impl Pictures {
     }
 
     /// Starts drawing the next run in the queue.
-    fn next(&mut self, callback: &Callback<PictureMsg>) {
+    /*>>draw_next*/ fn next(&mut self, callback: &Callback<PictureMsg>) {
         self.current = self.waiting.pop_front();
         if let Some(id) = self.current.clone() {
             let callback = callback.clone();
@@ -113,7 +113,7 @@ impl Pictures {
     }
 
     /// Renders the thumbnail of the run `id`, or an empty placeholder.
-    pub fn show(&self, id: &str) -> Html {
+    /*>>render*/ pub fn show(&self, id: &str) -> Html {
         let picture = self.cache.get(id).cloned().flatten();
         html! { <span class="picture">if let Some(src) = picture { <img {src} alt="" /> }</span> }
     }
