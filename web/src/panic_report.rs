@@ -18,7 +18,7 @@ const ACTIONS_MAX: usize = 20;
 thread_local! {
     static SEED: Cell<u64> = const { Cell::new(0) };
     static ACTIONS: RefCell<VecDeque<String>> = const { RefCell::new(VecDeque::new()) };
-    static SHOWN: Cell<bool> = const { Cell::new(false) };
+    static HAS_PANICKED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Records the seed of the current run for the report.
@@ -38,12 +38,12 @@ pub fn record_action(action: String) {
 
 /// Returns whether the program has panicked. Its state must not be used after that.
 pub fn has_panicked() -> bool {
-    SHOWN.get()
+    HAS_PANICKED.get()
 }
 
 /// Shows the report for the first panic. Called by the panic hook.
 pub fn show(info: &PanicHookInfo<'_>) {
-    if SHOWN.replace(true) {
+    if HAS_PANICKED.replace(true) {
         return;
     }
     let actions = ACTIONS.try_with(|actions| {

@@ -57,7 +57,7 @@ pub fn stage(scene: &Scene) -> Html {
 
 /// Renders the cluster and its animation layers. When two branches are compared, this is rendered
 /// once for each, with the differences marked.
-pub fn scene_view(scene: &Scene) -> Html {
+/*>>cluster_diagram*/ pub fn scene_view(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);

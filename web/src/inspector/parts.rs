@@ -33,7 +33,7 @@ pub(super) fn heading(name: &str, summary: &str) -> Html {
 }
 
 /// Renders one name and value of a definition list.
-pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
+/*>>property_row*/ pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
     html! { <div><dt>{ name }</dt><dd>{ value.into() }</dd></div> }
 }
 
@@ -43,8 +43,8 @@ pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
     let action_context = ActionContext::new(&scene.frame, &scene.ui);
     let buttons = keys.iter().filter_map(|key| actions::action(key)).map(|action| {
         let availability = action_context.command(action);
-        let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", key_label(key)));
-        let title = availability.as_ref().err().cloned().unwrap_or_else(|| format!("{}{keys}", scene.translate(action.label)));
+        let shortcut_suffix = action.keys.first().map_or(String::new(), |key| format!(" ({})", key_label(key)));
+        let title = availability.as_ref().err().cloned().unwrap_or_else(|| format!("{}{shortcut_suffix}", scene.translate(action.label)));
         let disabled = availability.is_err();
         let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.on(command));
         html! {
@@ -72,7 +72,7 @@ pub(super) fn node_actions(scene: &Scene, main: &[&'static str], secondary: Opti
 }
 
 /// Renders the first few `tasks` of a total of `count`. Clicking a row selects that task.
-pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
+/*>>task_list*/ pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
     }

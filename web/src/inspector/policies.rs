@@ -26,7 +26,7 @@ use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
 /// Renders a selector for each policy family. Placement is only shown under late binding, where
 /// tasks wait for a node with free capacity.
-pub fn policies(scene: &Scene) -> Html {
+/*>>policy_section*/ pub fn policies(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let lang = scene.ui.lang;
     let binding = match view.binding {
@@ -61,7 +61,7 @@ pub fn policies(scene: &Scene) -> Html {
 
 /// Renders the button that opens the script editor for `role`, if the role has an effect in this
 /// run.
-pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
+/*>>editor_button_if_applicable*/ pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
     html! { if scene.frame.session().scenario().suits(role) { { editor_button(scene, role, "write") } } }
 }
 
@@ -165,7 +165,7 @@ const VISIBLE_PARAMS: usize = 2;
 
 /// Renders a selector for a policy family, and controls for the chosen policy's parameters.
 #[component]
-pub fn Chooser(props: &Props) -> Html {
+/*>>PolicyChooser*/ pub fn Chooser(props: &Props) -> Html {
     let Props { family, policy, lang, prefix, uses_pickers, pinned, emit } = props;
     let Some(options) = FamilyOptions::new(*family, *lang, policy.key) else { return html! {} };
     let FamilyOptions { label, id, table, choose, adjust } = options;
@@ -248,7 +248,7 @@ const DURATIONS_MS: [u64; 12] =
 
 /// Renders a list of preset values for a duration parameter, and the normal control for any other
 /// parameter.
-fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
+/*>>param_picker*/ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
     let Value::Duration(current) = value else { return control(id, param, value, set) };
     let durations = DURATIONS_MS
         .map(Duration::from_millis)
@@ -270,7 +270,7 @@ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) 
 }
 
 /// Renders the control for one parameter. Invalid text is reverted to the previous value.
-pub(crate) fn control(
+/*>>param_control*/ pub(crate) fn control(
     id: &str,
     param: &'static Param,
     value: Value,

@@ -1,4 +1,4 @@
-//! The inspector of a control node: persistent and volatile state, its last decision, and actions.
+//! The inspector of a control node: persistent and volatile state, its most recent decisions, and actions.
 
 use super::decision_card;
 use super::parts::{action_buttons, fact, heading, node_actions};
@@ -13,9 +13,9 @@ use switchyard_picture::wording::vocabulary::format_datum;
 use yew::{Html, html};
 
 /// Number of recent events that are searched for the node's decisions.
-const LOOK_BACK: u64 = 4_000;
+/*>>SEARCHED_EVENTS_MAX*/ const LOOK_BACK: u64 = 4_000;
 /// Maximum number of decisions shown.
-const DECISIONS: usize = 3;
+/*>>DECISIONS_MAX*/ const DECISIONS: usize = 3;
 
 /// Renders the inspector for the control node `id`.
 pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {

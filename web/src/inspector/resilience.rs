@@ -53,8 +53,8 @@ const DURATION: ParamKind =
     ParamKind::Duration { min: Duration::ZERO, max: Duration::LONGEST, default: Duration::ZERO };
 const FLAG: ParamKind = ParamKind::Flag { default: false };
 
-static RATE: Param = param("errors", ParamKind::Real { min: 0.0, max: 1.0, default: 0.0 });
-static CLIENT: [(Text, Param); 4] = [
+/*>>ERROR_RATE_PARAM*/ static RATE: Param = param("errors", ParamKind::Real { min: 0.0, max: 1.0, default: 0.0 });
+/*>>CLIENT_PARAMS*/ static CLIENT: [(Text, Param); 4] = [
     (Text::AttemptTimeout, param("timeout", DURATION)),
     (Text::RequestDeadline, param("deadline", DURATION)),
     (Text::Propagate, param("propagate", FLAG)),
@@ -80,8 +80,8 @@ pub struct ResilienceForm<'a> {
 impl ResilienceForm<'_> {
     /// Renders the controls of all families and the client settings. The standby family is only
     /// included if `has_spares` is set.
-    pub fn all(&self, policies: &Policies, has_spares: bool) -> Html {
-        let timeout = policies.detect.as_ref().and_then(|detect| {
+    /*>>render_controls*/ pub fn all(&self, policies: &Policies, has_spares: bool) -> Html {
+        let timeout_detector = policies.detect.as_ref().and_then(|detect| {
             let mut policy = Policy::new("fixed_timeout")?;
             policy
                 .set("heartbeat", Value::Duration(detect.heartbeat))
@@ -95,7 +95,7 @@ impl ResilienceForm<'_> {
                 { self.family(Text::RetryFamily, policies.retry.as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetRetry)) }
                 { self.family(Text::GuardFamily, &policies.guard.0, STACK_MAX, |stack| Some(Input::SetGuard(Stack(stack)))) }
                 { self.family(Text::AdmitFamily, &policies.admit.0, STACK_MAX, |stack| Some(Input::SetAdmit(Stack(stack)))) }
-                { self.family(Text::DetectFamily, policies.detector.clone().or(timeout).as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetDetect)) }
+                { self.family(Text::DetectFamily, policies.detector.clone().or(timeout_detector).as_slice(), 1, |mut chosen| chosen.pop().map(Input::SetDetect)) }
                 { self.family(Text::Healing, &policies.heal.0, STACK_MAX, |stack| Some(Input::SetHeal(Stack(stack)))) }
                 { self.client_settings(policies.client.unwrap_or_default()) }
             </>

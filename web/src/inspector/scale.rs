@@ -16,8 +16,8 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 
-/// The sizes that the slider stops at.
-pub const SIZES: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
+/// The worker counts that the slider stops at.
+/*>>WORKER_COUNTS*/ pub const SIZES: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
 /// Start of the interval in which messages are counted, chosen to lie after the first election.
 const COUNT_START: Time = Time(2 * SECOND);
 /// Length of the interval in which messages are counted.

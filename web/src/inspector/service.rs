@@ -48,7 +48,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     }
 }
 
-fn facts(scene: &Scene, service: &ServiceView) -> Html {
+/*>>status_section*/ fn facts(scene: &Scene, service: &ServiceView) -> Html {
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     html! {
         <section>

@@ -56,7 +56,7 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
     }
 }
 
-fn read(class: &NodeRef, count: &NodeRef, work: &NodeRef) -> Option<Submit> {
+/*>>read_form*/ fn read(class: &NodeRef, count: &NodeRef, work: &NodeRef) -> Option<Submit> {
     Some(Submit {
         class: class.cast::<HtmlSelectElement>()?.value(),
         count: count.cast::<HtmlInputElement>()?.value().parse::<u32>().ok()?.clamp(1, TASKS_MAX),

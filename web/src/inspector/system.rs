@@ -56,7 +56,7 @@ pub(super) fn system(scene: &Scene) -> Html {
 
 /// Returns whether the scenario can have tasks. A scenario with only a control plane or only
 /// containers has neither tasks nor scheduling policies for them.
-fn has_work(scene: &Scene) -> bool {
+/*>>can_have_tasks*/ fn has_work(scene: &Scene) -> bool {
     let view = &scene.frame.view;
     !view.classes.is_empty() || !view.workers.is_empty() && view.services.is_empty()
 }
@@ -270,7 +270,7 @@ fn containers(scene: &Scene) -> Html {
 }
 
 /// Renders the task counts by state.
-fn tally(scene: &Scene) -> Html {
+/*>>task_counts_section*/ fn tally(scene: &Scene) -> Html {
     let tally = &scene.frame.view.tally;
     let session = scene.frame.session();
     let cancelled = session.world().cancelled();

@@ -15,7 +15,7 @@ use switchyard_picture::wording::decision;
 use yew::{Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of decisions shown.
-const DECISIONS: usize = 4;
+/*>>DECISIONS_MAX*/ const DECISIONS: usize = 4;
 /// Maximum number of events shown in the history.
 const HISTORY_LINES_MAX: usize = 40;
 
@@ -31,11 +31,13 @@ pub(super) fn TaskTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
     let scan = use_mut_ref(|| (*id, EventScan::default()));
     let mut scan = scan.borrow_mut();
-    if scan.0 != *id {
-        *scan = (*id, EventScan::default());
-    }
-    scan.1.update(&scene.frame, |event| event.kind.task() == Some(*id));
-    let events: Vec<Seq> = scan.1.range(0..scan.1.len()).collect();
+    let (scanned_task, scan) = &mut *scan;
+if *scanned_task != *id {
+*scanned_task = *id;
+*scan = EventScan::default();
+}
+scan.update(&scene.frame, |event| event.kind.task() == Some(*id));
+let events: Vec<Seq> = scan.range(0..scan.len()).collect();
     let detail = scene.frame.session().task(*id);
     let name = scene.frame.task_name(*id);
     let is_waiting = detail.as_ref().is_some_and(|detail| detail.status == TaskStatus::Waiting);
@@ -66,6 +68,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
         TaskStatus::Rejected => scene.translate(Text::StatusRejected).to_owned(),
     };
     let task = &detail.task;
+    // Each number is the resource's index in `task.demand`.
     let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)]
         .into_iter()
         .filter(|(_, resource)| task.demand[*resource] > 0.0);
@@ -105,7 +108,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
 }
 
 /// Renders the most recent past decisions among `events`, newest first.
-pub(super) fn reasons(scene: &Scene, events: &[Seq]) -> Html {
+/*>>recent_decision_cards*/ pub(super) fn reasons(scene: &Scene, events: &[Seq]) -> Html {
     let past: Vec<_> = events.iter().copied().filter(|seq| is_decision(scene, *seq)).collect();
     if past.is_empty() {
         return html! { <p class="soft">{ scene.translate(Text::NoWhyYet) }</p> };
@@ -120,7 +123,7 @@ fn is_decision(scene: &Scene, seq: Seq) -> bool {
     event.is_some_and(|event| decision::decision_reason(&event.kind).is_some())
 }
 
-pub(super) fn history(scene: &Scene, events: &[Seq]) -> Html {
+/*>>event_history*/ pub(super) fn history(scene: &Scene, events: &[Seq]) -> Html {
     let session = scene.frame.session();
     let lines = events.iter().filter_map(|seq| session.trace().get(*seq)).take(HISTORY_LINES_MAX);
     html! {

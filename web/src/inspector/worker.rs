@@ -12,9 +12,9 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Number of recent events that are searched for decisions about the worker.
-const LOOK_BACK: u64 = 3_000;
+/*>>SEARCHED_EVENTS_MAX*/ const LOOK_BACK: u64 = 3_000;
 /// Maximum number of decisions shown.
-const DECISIONS: usize = 2;
+/*>>DECISIONS_MAX*/ const DECISIONS: usize = 2;
 /// Maximum number of actions shown outside the collapsed section.
 const MAIN_ACTIONS_MAX: usize = 3;
 
@@ -49,17 +49,17 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         action_keys.push("corrupt-results");
     }
     let (main, others) = action_keys.split_at(action_keys.len().min(MAIN_ACTIONS_MAX));
-    let protected: Vec<_> =
+    let blocked_evictions: Vec<_> =
         scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
     html! {
         <>
             { heading(&worker.name, &health) }
             { node_actions(scene, main, (!others.is_empty()).then(|| action_buttons(scene, others))) }
             { facts(scene, worker) }
-            if !protected.is_empty() {
+            if !blocked_evictions.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::DrainWaits) }</h3>
-                    { for protected.iter().map(|blocked| {
+                    { for blocked_evictions.iter().map(|blocked| {
                         let name = scene.frame.container_name(blocked.container);
                         let counts = [blocked.ready.to_string(), blocked.must_stay.to_string()];
                         html! { <p key={blocked.container.0}>{ scene.fill(Text::BlockedBy, &[&name, &counts[0], &counts[1]]) }</p> }
@@ -96,11 +96,12 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     }
 }
 
-fn blocked(worker: &WorkerView) -> Vec<TaskView> {
+/*>>tasks_in_io*/ fn blocked(worker: &WorkerView) -> Vec<TaskView> {
     worker.queue.blocked.iter().map(|blocked| blocked.task.clone()).collect()
 }
 
-fn facts(scene: &Scene, worker: &WorkerView) -> Html {
+/*>>status_section*/ fn facts(scene: &Scene, worker: &WorkerView) -> Html {
+    // The resource indices are 0 for CPU, 1 for memory and 2 for disk.
     let amount = |resource: usize| {
         format!(
             "{} / {}",

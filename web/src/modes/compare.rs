@@ -24,7 +24,7 @@ use yew::{Html, html};
 /// Maximum number of names in a list.
 const NAMES_MAX: usize = 24;
 /// Maximum number of differing tasks highlighted on the stages.
-const TASKS_MARKED: usize = 200;
+/*>>HIGHLIGHTED_TASKS_MAX*/ const TASKS_MARKED: usize = 200;
 /// Number of columns in the event density chart.
 const COLUMNS: usize = 120;
 
@@ -148,7 +148,7 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
 
 /// Renders the timeline of one branch: event density, markers, the divergence point and the
 /// playhead.
-fn strip(scene: &Scene, compared: &ComparedBranch) -> Html {
+/*>>branch_timeline*/ fn strip(scene: &Scene, compared: &ComparedBranch) -> Html {
     let end_time = scene.frame.timeline_end;
     let timeline = &scene.frame.timeline;
     let position_style =

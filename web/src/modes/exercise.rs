@@ -70,15 +70,14 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
 }
 
 /// Renders `hints` as nested collapsed sections, so that each hint reveals the next.
-pub fn hints(scene: &Scene, hints: &[Words]) -> Html {
+/*>>nested_hints*/ pub fn hints(scene: &Scene, hints: &[Words]) -> Html {
     hints.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {
         let label = scene.translate(if index == 0 { Text::TaskHint } else { Text::TaskNextHint });
         html! { <details class="hints"><summary>{ label }</summary><div><p>{ hint.translate(scene.ui.lang.tag()) }</p>{ next }</div></details> }
     })
 }
 
-/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a
-/// number.
+/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a number other than 0 or 1 and the value is finite.
 fn current_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     // A bound of 0 or 1 only tests whether something happened, which the goal's tick already shows.
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
@@ -95,14 +94,14 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
         GoalStatus::Reached(_) => ("reached", Text::GoalReached),
         GoalStatus::Missed => ("missed", Text::GoalMissed),
     };
-    let at = match status {
+    let detail = match status {
         GoalStatus::Reached(Some(at)) => Some(format_time(at)),
         _ => current_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
     };
     html! {
         <li class={classes!(class)} data-testid="goal" data-mark={class}>
             <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ goal.description(scene.ui.lang.tag()) }
-            if let Some(at) = at { <small>{ at }</small> }
+            if let Some(detail) = detail { <small>{ detail }</small> }
         </li>
     }
 }

@@ -26,7 +26,7 @@ use switchyard_places::SiteSection;
 use yew::{Html, classes, html};
 
 /// Returns the textbook's short name for `method`, followed by its full name.
-pub fn names(method: Method) -> [Text; 2] {
+/*>>short_and_full_name*/ pub fn names(method: Method) -> [Text; 2] {
     match method.discipline() {
         _ if method == Method::Hrrn => [Text::JobsHrrn, Text::JobsHrrnLong],
         _ if method == Method::Feedback => [Text::JobsMlfq, Text::JobsMlfqLong],
@@ -63,7 +63,7 @@ pub fn setting_summary(lang: Lang, method: Method, settings: &Settings) -> Strin
 }
 
 /// Formats `time` in seconds for the table, with at most two decimals.
-pub fn format_time(time: Duration) -> String {
+/*>>format_table_seconds*/ pub fn format_time(time: Duration) -> String {
     format_trimmed(time.as_secs_f64(), 2)
 }
 
@@ -150,7 +150,7 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
 
 /// Returns the URL of the teachers' homework page with this table filled in. See
 /// `static/teach/homework.js`.
-fn homework(lang: Lang, jobs: &JobTable) -> String {
+/*>>homework_url*/ fn homework(lang: Lang, jobs: &JobTable) -> String {
     let rows: Vec<_> = table::rows_of(&jobs.job_set().0)
         .iter()
         .map(|row| row.join("\t").trim_end().to_owned())
@@ -176,7 +176,7 @@ fn homework(lang: Lang, jobs: &JobTable) -> String {
 
 /// Renders a row for each discipline, with its schedule as a strip and its averages. Clicking a row
 /// shows its full chart.
-fn compare(
+/*>>comparison_table*/ fn compare(
     scene: &Scene,
     jobs: &JobTable,
     set: &JobSet,
@@ -231,7 +231,7 @@ fn compare(
 }
 
 /// Returns the error message for an invalid cell.
-fn fault(lang: Lang, fault: Fault) -> &'static str {
+/*>>cell_error_message*/ fn fault(lang: Lang, fault: Fault) -> &'static str {
     lang.translate(match fault {
         Fault::NoNumber => Text::JobsNoNumber,
         Fault::NoBurst => Text::JobsNoBurst,

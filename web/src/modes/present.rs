@@ -92,7 +92,7 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
 }
 
 /// Returns a caption with the open question or the most recent outcome.
-fn question(scene: &Scene) -> StageCaption {
+/*>>cue_caption*/ fn question(scene: &Scene) -> StageCaption {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     if !frame.protocol_frames.is_empty() {

@@ -74,7 +74,7 @@ pub fn protocols(scene: &Scene) -> Html {
 }
 
 /// Renders each protocol's ring of replicas, without the table.
-pub fn rings(scene: &Scene) -> Html {
+/*>>replica_rings*/ pub fn rings(scene: &Scene) -> Html {
     let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
     let lanes = scene.frame.protocol_frames.iter().zip(names).enumerate();
     let cards = lanes.map(|(index, (lane, name))| lane::card(scene, index, lane, name));

@@ -26,7 +26,7 @@ use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with,
 const STYLESHEET: &str = include_str!("script/style.css");
 
 /// Maximum number of lines of script output that the editor shows.
-const PRINTED_LINES: usize = 50;
+/*>>PRINTED_LINES_MAX*/ const PRINTED_LINES: usize = 50;
 
 /// Renders the script workspace.
 pub fn editor(scene: &Scene, state: &EditorState) -> Html {
@@ -195,7 +195,7 @@ fn examples(scene: &Scene, state: &EditorState) -> Html {
     }
 }
 
-fn download(scene: &Scene, state: &EditorState) -> Html {
+/*>>download_button*/ fn download(scene: &Scene, state: &EditorState) -> Html {
     let name = format!(
         "{}.rhai",
         scene

@@ -220,7 +220,7 @@ impl Component for Events {
         match msg {
             Msg::Query(query) => self.filter.query = query.trim().to_ascii_lowercase(),
             Msg::Kind(index) => {
-                self.filter.kind = Kind::ALL.get(index).map_or(Kind::All, |kind| kind.0)
+                self.filter.kind = Kind::ALL.get(index).map_or(Kind::All, |(kind, _)| *kind)
             }
             Msg::Scope(key) => {
                 let found = scopes(cx.props()).into_iter().find(|(scope, _)| scope.key() == key);
@@ -284,6 +284,7 @@ impl Events {
     fn update_visible_range(&mut self, cx: &Context<Self>) -> bool {
         let Some(list) = self.list.cast::<Element>() else { return false };
         let first = list.scroll_top().max(0) as usize / self.line_height;
+        // Add the partly visible lines at the top and the bottom.
         let count = list.client_height().max(0) as usize / self.line_height + 2;
         if list.scroll_top() != self.last_scroll_top {
             self.follows = (first..=first + count).contains(&self.current_line(cx));
@@ -327,8 +328,8 @@ impl Events {
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}
                     aria-label={scene.translate(Text::Filter)} {oninput} />
                 <select aria-label={scene.translate(Text::KindAll)} data-testid="event-kind" onchange={on_kind_change}>
-                    { for Kind::ALL.iter().enumerate().map(|(index, kind)| html! {
-                        <option value={index.to_string()} selected={self.filter.kind == kind.0}>{ scene.translate(kind.1) }</option>
+                    { for Kind::ALL.iter().enumerate().map(|(index, (kind, label))| html! {
+                        <option value={index.to_string()} selected={self.filter.kind == *kind}>{ scene.translate(*label) }</option>
                     }) }
                 </select>
                 <select aria-label={scene.translate(Text::Node)} data-testid="event-place" onchange={on_scope_change}>
@@ -345,8 +346,9 @@ impl Events {
 
     fn lines(&self, cx: &Context<Self>, scene: &Scene) -> Html {
         let hidden = self.hidden_count();
-        let first = self.visible_range.0.saturating_sub(OVERSCAN);
-        let last = self.visible_range.0 + self.visible_range.1 + OVERSCAN;
+        let (first_visible, visible_count) = self.visible_range;
+let first = first_visible.saturating_sub(OVERSCAN);
+let last = first_visible + visible_count + OVERSCAN;
         let session = scene.frame.session();
         let lines: Vec<(usize, Seq)> = self
             .scan

@@ -74,8 +74,7 @@ impl FocusMove {
 /// The Gantt chart component.
 #[derive(Default)]
 pub struct Gantt {
-    /// Start event of the most recently focused bar, which holds the tab stop. If `None`, the
-    /// newest bar holds it.
+    /// Start event of the most recently focused bar, which holds the tab stop. If it is `None` or out of view, the last bar to have started by the current time holds it.
     focused: Option<Seq>,
     /// Whether a key press has changed `focused` and the DOM focus has yet to follow.
     moved: bool,

@@ -36,7 +36,7 @@ pub fn panel(scene: &Scene) -> Html {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {
     /// The task has not arrived, or is waiting for its dependencies.
-    Held,
+    /*>>Blocked*/ Held,
     /// The task is waiting only for a node.
     Ready,
     /// The task is running.
@@ -72,7 +72,7 @@ impl State {
 
 /// The displayed properties of a task that change during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct VertexMark {
+/*>>VertexStatus*/ pub(super) struct VertexMark {
     pub state: State,
     /// The task's ID, once it has arrived.
     pub task: Option<TaskId>,
@@ -207,14 +207,15 @@ impl Props {
     fn label(&self, index: usize) -> String {
         let name = &self.model.vertices[index].name;
         let mark = &self.marks[index];
-        let state = self.lang.translate(mark.state.appearance().2);
+        let (_, _, state_label) = mark.state.appearance();
+let state = self.lang.translate(state_label);
         match self.node(mark) {
             Some(node) => self.lang.fill(Text::GraphLabelOn, &[name, state, node]),
             None => self.lang.fill(Text::GraphLabel, &[name, state]),
         }
     }
 
-    fn node(&self, mark: &VertexMark) -> Option<&str> {
+    /*>>node_name*/ fn node(&self, mark: &VertexMark) -> Option<&str> {
         let node = mark.node.filter(|_| mark.state != State::Held)?;
         self.nodes.get(node.index()).map(String::as_str)
     }

@@ -38,9 +38,9 @@ pub enum ServiceHealth {
     Waiting,
     /// The service has no containers and needs none.
     Empty,
-    /// The service's containers are starting.
+    /// The service's containers are starting, or are not all updated yet.
     Starting,
-    /// All desired containers are ready or have completed.
+    /// All desired containers are up to date, and are ready or have completed.
     Ready,
     /// Some containers are failing, or the service has given up.
     Failing,

@@ -43,7 +43,7 @@ pub enum Msg {
     /// The diagram's container was resized.
     Resized,
     /// The pointer moved to the given x and y on the canvas.
-    Point(f64, f64),
+    /*>>PointerMoved*/ Point(f64, f64),
     /// The pointer left the canvas.
     Leave,
     /// An arrow key was pressed.

@@ -75,7 +75,7 @@ fn splitter(
     scene: &Scene,
     name: &'static str,
     label: Text,
-    value: u32,
+    position_percent: u32,
     move_to: impl Fn(&PointerEvent) -> Option<Layout> + 'static,
     step: impl Fn(&KeyboardEvent) -> Option<Layout> + 'static,
     default: Layout,
@@ -105,7 +105,7 @@ fn splitter(
     let orientation = if name == "upper" { "horizontal" } else { "vertical" };
     html! {
         <div class={format!("splitter {name}")} role="separator" tabindex="0" data-testid={format!("splitter-{name}")}
-            aria-orientation={orientation} aria-label={scene.translate(label)} title={scene.translate(label)} aria-valuenow={value.to_string()}
+            aria-orientation={orientation} aria-label={scene.translate(label)} title={scene.translate(label)} aria-valuenow={position_percent.to_string()}
             {onpointerdown} {onpointermove} {onkeydown} ondblclick={scene.on::<MouseEvent>(Command::SetLayout(default))} />
     }
 }

@@ -48,7 +48,7 @@ impl Announcer {
             new_events.for_each(|event| self.on_event(event));
             self.choose(now_ms)
         } else if was_playing && !frame.playing {
-            self.best.take().map(|best| best.1)
+            self.best.take().map(|(_, seq)| seq)
         } else {
             self.best = None;
             // After a step or a seek, announce the last event before the new position.
@@ -66,7 +66,7 @@ impl Announcer {
     /// pending one.
     fn on_event(&mut self, event: &Event) {
         let event_priority = priority(&event.kind);
-        if event_priority > 0 && self.best.is_none_or(|best| event_priority >= best.0) {
+        if event_priority > 0 && self.best.is_none_or(|(best_priority, _)| event_priority >= best_priority) {
             self.best = Some((event_priority, event.seq));
         }
     }
@@ -76,9 +76,9 @@ impl Announcer {
         if self.announced_ms.is_some_and(|last_ms| now_ms - last_ms < PAUSE_MS) {
             return None;
         }
-        let best = self.best.take()?;
+        let (_, seq) = self.best.take()?;
         self.announced_ms = Some(now_ms);
-        Some(best.1)
+        Some(seq)
     }
 }
 
@@ -143,7 +143,7 @@ mod tests {
     const CRASH: EventKind = EventKind::NodeCrashed { node: NodeId(1), lost: 0 };
     const LEADER_ELECTED: EventKind = EventKind::TookOffice { term: 2, open: 0 };
 
-    fn drop(reason: DropReason) -> EventKind {
+    /*>>dropped_message*/ fn drop(reason: DropReason) -> EventKind {
         EventKind::MessageDropped { message: Seq(0), what: MessageKind::Order, reason }
     }
 

@@ -108,7 +108,7 @@ async fn redirect_to_lab(file: &File) -> Option<JsValue> {
     .ok()
 }
 
-/// Opens the files of a picked folder as a cluster. Hidden ones are left out.
+/// Opens the YAML and JSON files of a picked folder as a cluster. Hidden files are left out.
 pub fn open_folder(mut files: Vec<File>, emit: &Callback<Command>) {
     let is_hidden = |file: &File| {
         get(file, "webkitRelativePath").as_string().is_some_and(|path| path.contains("/."))
@@ -139,18 +139,18 @@ fn file_vec(list: Option<FileList>) -> Vec<File> {
     (0..).map_while(|index| list.as_ref()?.get(index)).collect()
 }
 
-fn get(object: &JsValue, property: &str) -> JsValue {
+/*>>js_property*/ fn get(object: &JsValue, property: &str) -> JsValue {
     Reflect::get(object, &property.into()).unwrap_or_default()
 }
 
 /// Calls a JavaScript method with up to two arguments. Returns `None` if the method is missing or
 /// throws.
-fn call(object: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
+/*>>call_js_method*/ fn call(object: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
     get(object, method).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
 }
 
 /// Reads `file` and emits the command that opens it as a run.
-pub fn read(file: File, emit: Callback<Command>) {
+/*>>open_as_run*/ pub fn read(file: File, emit: Callback<Command>) {
     let name = file.name();
     spawn_local(async move {
         emit.emit(match bytes(file).await {

@@ -23,7 +23,7 @@ use yew::Html;
 struct Headline {
     message: String,
     /// The button's label and command. The command is `None` while the action is unavailable.
-    offer: Option<(String, Option<Command>)>,
+    /*>>suggested_action*/ offer: Option<(String, Option<Command>)>,
 }
 
 /// Renders the headline and its button.

@@ -67,8 +67,7 @@ fn remote_control_action(name: &str) -> Option<&'static str> {
     }
 }
 
-/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not
-/// characters.
+/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not characters.
 pub fn key_name(key: &str, shift: bool) -> String {
     if key.chars().count() == 1 {
         return key.to_ascii_lowercase();

@@ -21,7 +21,7 @@ const NAMED_EVENTS_MAX: usize = 6;
 const FONT: Font = Font { size: 13.5, bold: true };
 
 /// Renders a symbol for each group of marks, with a label on whichever side has enough space.
-pub fn marks(scene: &Scene) -> Html {
+/*>>timeline_marks*/ pub fn marks(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     let width = browser::timeline_px();
@@ -102,7 +102,7 @@ fn most_severe(group: &[TimelineMark]) -> &TimelineMark {
 }
 
 /// Returns the CSS class and the symbol of a group.
-pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
+/*>>mark_class_and_symbol*/ pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
     match most_severe(group).kind {
         MarkKind::Crash => ("mark bad", "✕"),
         MarkKind::Elected => ("mark", "♛"),

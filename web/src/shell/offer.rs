@@ -8,7 +8,7 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the notice bar, or nothing if there is no offer.
-pub fn offer(scene: &Scene) -> Html {
+/*>>offer_bar*/ pub fn offer(scene: &Scene) -> Html {
     scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
 }
 

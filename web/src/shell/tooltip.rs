@@ -37,7 +37,7 @@ pub enum Msg {
     /// The pointer or the focus entered an element that has a tooltip.
     Over(HoverTarget),
     /// The hover delay elapsed.
-    Dwell,
+    /*>>HoverDelayElapsed*/ Dwell,
     /// The pointer or the focus left, or other input dismissed the tooltip.
     Out,
 }
@@ -168,7 +168,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     let subject = parse_about(token)?;
     let session = frame.session();
     let card = |title: String, state: String| {
-        // Explanations are available only for the main branch on display, not for the compared one.
+        // Explanations are available only for the displayed branch, not for the compared one.
         if frame.side == StageSide::Compared {
             return Some(Card { title, lines: vec![state] });
         }

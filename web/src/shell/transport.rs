@@ -22,7 +22,7 @@ const LEADERS_MAX: usize = 200;
 
 /// Renders the transport bar. The current mode supplies an `overlay` for the timeline and
 /// `trailing` content to follow it.
-pub fn transport(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
+/*>>playback_bar*/ pub fn transport(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
     let frame = &scene.frame;
     html! {
         <footer class="transport" aria-label={scene.translate(Text::Transport)}>
@@ -150,7 +150,8 @@ fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
 }
 
 /// Returns the SVG path of the event density graph, closed along the baseline.
-pub(crate) fn density(heights: &[f64]) -> String {
+/*>>density_path*/ pub(crate) fn density(heights: &[f64]) -> String {
+    // The view box is 20 units high, and a full column takes 18 of them.
     let mut path = String::from("M0 20");
     for (column, height) in heights.iter().enumerate() {
         path.push_str(&format!("L{column} {}", 20 - (height * 18.0) as i32));

@@ -29,7 +29,7 @@ impl Dot {
     }
 
     /// Returns whether the circle is still in the document. Re-creating the layer detaches it.
-    pub(super) fn is_drawn(&self) -> bool {
+    /*>>is_in_document*/ pub(super) fn is_drawn(&self) -> bool {
         self.circle.is_connected()
     }
 
@@ -54,7 +54,7 @@ impl Dot {
     }
 
     /// Shows a plus if `granted` is true, a minus if it is false, and no sign for `None`.
-    pub(super) fn set_label(
+    /*>>set_sign*/ pub(super) fn set_label(
         &mut self,
         document: &Document,
         layer: &Element,
@@ -88,13 +88,13 @@ impl Dot {
     }
 }
 
-pub(super) fn write(element: &Element, name: &str, value: &str) {
+/*>>set_attribute*/ pub(super) fn write(element: &Element, name: &str, value: &str) {
     // `set_attribute` fails only on malformed input, which the callers never pass.
     let _ = element.set_attribute(name, value);
 }
 
 /// Formats a coordinate with an ASCII minus, since browsers cannot parse the typographic one.
-pub(crate) fn coordinate(value: f64, decimals: u32) -> String {
+/*>>format_coordinate*/ pub(crate) fn coordinate(value: f64, decimals: u32) -> String {
     let text = numbers::format_decimal(value, decimals);
     text.strip_prefix('−').map_or_else(|| text.clone(), |digits| format!("-{digits}"))
 }

@@ -319,7 +319,8 @@ impl Painter {
 /// Returns a fixed fraction near the middle of the track, scattered by message ID so that messages
 /// rarely overlap.
 fn resting_progress(message: u64) -> f64 {
-    0.3 + 0.4 * (message * 377 % 610) as f64 / 610.0
+    // The Fibonacci ratio 377/610 approximates the golden section, which spreads consecutive IDs evenly.
+0.3 + 0.4 * (message * 377 % 610) as f64 / 610.0
 }
 
 /// Rounds `value`, which is at most `max`, down to a coarse step if `reduced_motion` is set.

@@ -6,14 +6,14 @@ use yew::{Callback, Html, MouseEvent, html};
 
 /// Renders the scissors icon of a node that is partitioned from a control node, or nothing if there
 /// is no label.
-pub(super) fn cut_mark(partition_label: Option<&str>) -> Html {
+/*>>partition_icon*/ pub(super) fn cut_mark(partition_label: Option<&str>) -> Html {
     let Some(label) = partition_label else { return html! {} };
     html! { <span class="cut-mark" role="img" aria-label={label.to_owned()} title={label.to_owned()} data-testid="cut">{ "✂" }</span> }
 }
 
 /// Returns a click handler that opens the inspector on `subject`. Keyboard activation also moves
 /// the focus there, and Escape moves it back.
-pub(super) fn inspect(emit: &Callback<Command>, subject: Selected) -> Callback<MouseEvent> {
+/*>>inspect_on_click*/ pub(super) fn inspect(emit: &Callback<Command>, subject: Selected) -> Callback<MouseEvent> {
     emit.reform(move |event: MouseEvent| {
         // A click count of 0 means that the click did not come from a pointer.
         if event.detail() == 0 {

@@ -24,7 +24,7 @@ use switchyard_picture::wording::vocabulary::Vocabulary;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 /// Renders the ring of control nodes with a status summary in its centre.
-pub fn ring(scene: &Scene) -> Html {
+/*>>control_ring*/ pub fn ring(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     let count = nodes.len();
     let vocabulary = scene.vocabulary();

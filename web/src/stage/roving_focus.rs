@@ -25,11 +25,11 @@ impl FocusMove {
         for (index, other) in positions.iter().enumerate() {
             let (forward, sideways) = project((other.0 - x, other.1 - y));
             let cost = forward + 2.0 * sideways.abs();
-            if forward > 1.0 && best.is_none_or(|best| cost < best.0) {
+            if forward > 1.0 && best.is_none_or(|(best_cost, _)| cost < best_cost) {
                 best = Some((cost, index));
             }
         }
-        let found = best.map(|best| best.1);
+        let found = best.map(|(_, index)| index);
         match self {
             Self::First => Some(0),
             Self::Last => Some(positions.len() - 1),
@@ -40,12 +40,11 @@ impl FocusMove {
     }
 }
 
-/// Returns the group's tab stop: the member focused last, or else the selected one, or else
-/// `first`, or else the first member.
+/// Returns the group's tab stop: the member focused last, or else the selected one, or else `preferred`, or else the first member.
 pub fn tab_stop(
     ui: &Ui,
     mut members: impl Iterator<Item = Selected>,
-    first: Option<Selected>,
+    preferred: Option<Selected>,
 ) -> Option<Selected> {
     let mut chosen = None;
     let mut first_member = None;
@@ -58,7 +57,7 @@ pub fn tab_stop(
         }
         first_member = first_member.or(Some(member));
     }
-    chosen.or(first).or(first_member)
+    chosen.or(preferred).or(first_member)
 }
 
 /// Returns the `tabindex` attribute value for a member.
@@ -79,7 +78,7 @@ pub fn on_focus(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEv
 }
 
 /// Records on the event's target whether it was focused by keyboard.
-pub fn note_focus(event: &FocusEvent) {
+/*>>record_keyboard_focus*/ pub fn note_focus(event: &FocusEvent) {
     if let Some(member) = event.target_dyn_into::<Element>() {
         // The call fails only for a malformed attribute name.
         let _ = member.toggle_attribute_with_force(

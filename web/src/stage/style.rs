@@ -1,4 +1,4 @@
-//! The style of a message: the shape shows its kind, the colour its sender.
+//! The style of a message: the shape shows its kind, and the colour its task's class or its sender's term.
 
 use crate::widgets::colour::Colours;
 use switchyard::consensus::Purpose;
@@ -129,7 +129,7 @@ impl MessageStyle {
 
     /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled,
     /// and opacity.
-    pub(super) fn swarm_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
+    /*>>canvas_style*/ pub(super) fn swarm_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
         let radius = match self.shape {
             Shape::Heartbeat => 1.6,
             Shape::Ack => 2.2,

@@ -13,7 +13,7 @@ use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
 const STROKE_WIDTH: f64 = 1.2;
 
 /// The message canvas and the discs queued for the next frame.
-pub(super) struct MessageSwarm {
+/*>>MessageCanvas*/ pub(super) struct MessageSwarm {
     /// The visible area of the worker map.
     pub viewport: Rect,
     context: CanvasRenderingContext2d,

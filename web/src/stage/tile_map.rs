@@ -1,10 +1,6 @@
 //! The map of workers, for clusters too large for cards: a tile for each, grouped by region.
 //!
-//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat
-//! map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is
-//! zoomed with buttons, a pinch or the wheel, and panned by scrolling. It is a single tab stop,
-//! with arrow keys moving between tiles. Tile positions are published in
-//! [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
+//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is zoomed with buttons, a pinch or Ctrl and the wheel, and panned by scrolling. It is a single tab stop, with arrow keys moving between tiles. Tile positions are published in [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
 
 use super::batch::{self, DrawBatch};
 use crate::browser::{self, ResizeWatcher};
@@ -36,7 +32,7 @@ pub enum Msg {
     /// The map's container was resized.
     Resized,
     /// The pointer moved to the given x and y on the canvas.
-    Point(f64, f64),
+    /*>>PointerMoved*/ Point(f64, f64),
     /// The map was scrolled.
     Scrolled,
     /// A touch began, moved or ended. Holds the pointer ID and its position, which is `None` at the
@@ -352,7 +348,7 @@ impl TileMap {
         let are_colours_current = self
             .colours
             .as_ref()
-            .is_some_and(|colours| (colours.0, colours.1) == (scene.ui.theme, scene.ui.lang));
+            .is_some_and(|(theme, lang, _)| (*theme, *lang) == (scene.ui.theme, scene.ui.lang));
         if !are_colours_current {
             self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }

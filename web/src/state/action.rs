@@ -54,7 +54,7 @@ pub struct ActionContext<'a> {
     /// Whether presentation mode is on.
     pub is_presenting: bool,
     /// Whether the stage shows the scenario's picture, or `None` if no picture is available.
-    pub picture: Option<bool>,
+    /*>>shows_picture*/ pub picture: Option<bool>,
 }
 
 impl<'a> ActionContext<'a> {
@@ -195,7 +195,7 @@ fn write_script(context: &ActionContext) -> Result<Command, String> {
     Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
 }
 
-fn refuse(context: &ActionContext, text: Text) -> Result<Command, String> {
+/*>>unavailable*/ fn refuse(context: &ActionContext, text: Text) -> Result<Command, String> {
     Err(context.lang.translate(text).to_owned())
 }
 
@@ -350,8 +350,7 @@ fn race(context: &ActionContext) -> Result<Command, String> {
     }
 }
 
-/// Opens a race between the current work predictor and the exact one, unless the predictor is
-/// already exact.
+/// Opens a race between the current work predictor and the exact one, unless the predictor is already exact. If a race is already open, closes it instead.
 fn race_exact_predictor(context: &ActionContext) -> Result<Command, String> {
     match race(context)? {
         Command::Race(true) if context.frame.view.predict_policy.key == "exact" => {

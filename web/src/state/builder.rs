@@ -8,11 +8,11 @@ use switchyard::session::Session;
 use switchyard_picture::builder::{Edit, Outcome, System, Variable};
 
 /// Number of seeds with which the search evaluates each value.
-pub const SEEDS: u32 = 5;
+/*>>SEARCH_SEED_COUNT*/ pub const SEEDS: u32 = 5;
 
 /// The part of the system whose controls the side panel shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+/*>>SystemPart*/ pub enum Part {
     /// The load, and the run as a whole.
     Clients,
     /// The control plane.
@@ -39,18 +39,18 @@ pub enum BuildRequest {
     /// Changes the scenario.
     Edit(Box<Edit>),
     /// Selects, by path, the variable that the search varies.
-    Vary(String),
+    /*>>SetSearchVariable*/ Vary(String),
     /// Starts the search.
-    Find,
+    /*>>StartSearch*/ Find,
     /// Cancels the search.
     Cancel,
     /// Applies the search result to the scenario.
-    UseAnswer,
+    /*>>ApplySearchResult*/ UseAnswer,
 }
 
 /// A search for the smallest sufficient value of a variable, such as a replica count.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Search {
+/*>>CapacitySearch*/ pub struct Search {
     /// The results so far.
     pub findings: Rc<Findings>,
     /// Progress from 0 to 1, or `None` once the search has ended.
@@ -71,12 +71,12 @@ pub struct BuilderState {
     /// The part whose controls are shown.
     pub selected: Part,
     /// Whether the controls are shown on a narrow screen.
-    pub has_sheet: bool,
+    /*>>is_sheet_open*/ pub has_sheet: bool,
     /// Whether the scenario's YAML is shown instead of the diagram.
     pub shows_yaml: bool,
     /// Path of the variable chosen for the search.
-    pub varied: Option<String>,
-    /// Whether a link requested a search over `varied` that has not started yet.
+    /*>>search_variable_path*/ pub varied: Option<String>,
+    /// Whether a link requested a search that has not started yet.
     pub is_search_due: bool,
     /// The search of this scenario.
     pub search: Option<Search>,
@@ -141,7 +141,7 @@ impl BuilderState {
 
     /// Returns the variable to search over: the chosen one, or else the replicas of the busiest
     /// tier, or else the first.
-    pub fn variable(&self) -> Option<&Variable> {
+    /*>>search_variable*/ pub fn variable(&self) -> Option<&Variable> {
         let variables = &self.system.variables;
         let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);
         let chosen = variables.iter().find(|variable| Some(&variable.path) == self.varied.as_ref());

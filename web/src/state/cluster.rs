@@ -9,7 +9,7 @@ const EXAMPLE: &str = "cluster";
 
 /// The origin of a cluster dump.
 #[derive(Debug)]
-pub enum Source {
+/*>>DumpSource*/ pub enum Source {
     /// The example that comes with the program.
     Example,
     /// The fragment of a link.

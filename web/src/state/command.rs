@@ -29,7 +29,7 @@ pub enum Command {
     /// Starts (`true`) or pauses playback.
     Play(bool),
     /// Starts a scenario, either playing or paused at the given time.
-    Begin(Box<RunConfig>, Option<Time>),
+    /*>>StartScenario*/ Begin(Box<RunConfig>, Option<Time>),
     /// Steps forward by one event.
     Step,
     /// Steps back by one event.
@@ -71,7 +71,7 @@ pub enum Command {
     AddBreakpoint(String),
     /// Removes the breakpoint at the given index.
     RemoveBreakpoint(usize),
-    /// Applies a policy in an exercise, restarting the exercise if no actions are left.
+    /// Applies a policy in an exercise, first restarting the exercise if `ActiveExercise::starts_over_for_policy` requires it.
     TryPolicy(Input),
     /// Selects an item for the inspector.
     Select(Selected),

@@ -137,7 +137,7 @@ impl ActiveExercise {
     }
 
     /// Returns the last completion code that this student earned in this browser.
-    pub fn earlier_code(&self) -> Option<String> {
+    /*>>stored_completion_code*/ pub fn earlier_code(&self) -> Option<String> {
         browser::load(&self.storage_key("code"))
     }
 
@@ -198,7 +198,7 @@ impl ActiveExercise {
     }
 
     /// Returns the completion code once playback has shown that the exercise is solved.
-    pub fn code(&self) -> Option<&str> {
+    /*>>completion_code*/ pub fn code(&self) -> Option<&str> {
         self.code.as_deref().filter(|_| self.is_revealed)
     }
 
@@ -217,7 +217,7 @@ impl ActiveExercise {
 
     /// Returns the status of each goal in display order: conditions to reach, conditions to avoid,
     /// then conditions that must hold at the end.
-    pub(crate) fn goals(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
+    /*>>goal_statuses*/ pub(crate) fn goals(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
         let Exercise { reach, never, end, .. } = self.assignment.exercise();
         let Some(Ok(grade)) = &self.outcome else {
             return vec![GoalStatus::Open; reach.len() + never.len() + end.len()];

@@ -26,7 +26,7 @@ pub struct JobTable {
 
 /// A setting that is entered as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Field {
+/*>>SettingField*/ pub enum Field {
     /// The round-robin quantum.
     Quantum,
     /// The levels of the multilevel feedback queue.
@@ -58,7 +58,7 @@ pub enum JobsRequest {
     /// Shows the run of the jobs on the stage.
     Close,
     /// Sets the text of the cell at the given row and column.
-    Type(usize, Column, String),
+    /*>>SetCell*/ Type(usize, Column, String),
     /// Replaces the rows from the given index onwards with pasted text.
     Paste(usize, String),
     /// Removes the row at the given index.
@@ -66,7 +66,7 @@ pub enum JobsRequest {
     /// Removes all rows.
     Clear,
     /// Shows the chart of another discipline.
-    Choose(Method),
+    /*>>ChooseMethod*/ Choose(Method),
     /// Sets the text of a setting.
     Set(Field, String),
     /// Whether an arriving job is queued ahead of a job preempted at the same time.

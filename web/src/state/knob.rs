@@ -19,7 +19,7 @@ pub struct KnobState {
     /// Index of the chosen value.
     pub choice: usize,
     /// The outcomes of the values that were tried before, by their indices.
-    pub tried: BTreeMap<usize, Rc<Outcome>>,
+    /*>>tried_outcomes*/ pub tried: BTreeMap<usize, Rc<Outcome>>,
 }
 
 // Compares scenarios by address, because one may have a million tasks and this runs on every frame.

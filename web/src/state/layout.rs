@@ -24,13 +24,13 @@ pub struct Layout {
     /// The share of the width that the first panel has, in thousandths.
     pub split: u32,
     /// Whether the window is wide enough for two panels side by side.
-    pub wide: bool,
+    /*>>fits_two_panels*/ pub wide: bool,
     /// Whether the panels and inspector are shown. Otherwise the stage fills the page.
     pub shows_details: bool,
     /// Whether playback slows down automatically around elections.
     pub auto_slowdown: bool,
     /// Whether scenarios open with the whole cluster instead of their picture.
-    pub cluster_first: bool,
+    /*>>prefers_cluster_view*/ pub cluster_first: bool,
 }
 
 impl Default for Layout {

@@ -60,7 +60,7 @@ pub struct SavedRun {
     /// The key of the run's scenario, if it is built in.
     pub builtin: Option<String>,
     /// Time of saving, in milliseconds since the Unix epoch.
-    pub kept_ms: u64,
+    /*>>saved_at_ms*/ pub kept_ms: u64,
     /// The simulated time that was displayed.
     pub at: Time,
     /// The furthest simulated time in any branch.
@@ -164,7 +164,8 @@ pub fn fresh_id(now_ms: u64, random: f64) -> String {
 }
 
 /// Returns `requested`, with a number appended if a saved run already has that name.
-pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
+/*>>unique_name*/ pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
+    // Leave space for a blank and a number of up to five digits.
     let requested = truncate(requested.trim(), NAME_MAX - 6);
     let is_free = |name: &String| {
         !existing.iter().any(|entry| entry.closed_tab.is_none() && entry.name == *name)
@@ -187,7 +188,7 @@ pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
 
 /// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
 /// scenario or race lanes.
-pub fn is_worth_keeping(run_link: &RunLink) -> bool {
+/*>>has_user_changes*/ pub fn is_worth_keeping(run_link: &RunLink) -> bool {
     let link = &run_link.link;
     let is_untouched =
         link.tree.branches.len() == 1 && link.tree == Tree::single_branch(Vec::new());

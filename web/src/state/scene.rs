@@ -42,7 +42,7 @@ impl Scene {
     }
 
     /// Returns a callback that ignores its event and sends `command`.
-    pub fn on<E>(&self, command: Command) -> Callback<E> {
+    /*>>command_callback*/ pub fn on<E>(&self, command: Command) -> Callback<E> {
         self.emit.reform(move |_| command.clone())
     }
 

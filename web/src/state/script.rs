@@ -25,7 +25,7 @@ pub struct EditorState {
 
 /// The result of trying a script's source.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Status {
+/*>>ScriptStatus*/ pub enum Status {
     /// The source will be tried once the interpreter has loaded.
     Untried,
     /// The source is the active script.
@@ -43,8 +43,7 @@ impl EditorState {
         }
     }
 
-    /// Returns the editor state with the draft for `role`, unless the scenario's script differs
-    /// from the draft's base. Falls back to that script, and then to the role's first example.
+    /// Returns the editor state with the newest draft for `role`. If the scenario has a script, only a draft that is based on it and differs from it counts. Falls back to that script, and then to the role's first example.
     pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let is_applicable = |draft: &Draft| {
@@ -87,15 +86,15 @@ pub enum ScriptRequest {
     /// Opens the editor on this run, or on a sample scenario if the role has no effect in this run.
     Open(Role),
     /// Opens the editor on the role's sample.
-    Sample(Role),
+    /*>>OpenSample*/ Sample(Role),
     /// Closes the editor. The script remains active.
     Close,
     /// Applies the given source if it has no errors.
-    Try(Rc<str>),
+    /*>>TrySource*/ Try(Rc<str>),
     /// Gives a parameter a value.
     SetParam(String, f64),
     /// Shows the exercise's run with this seed.
-    Seed(u64),
+    /*>>ShowSeed*/ Seed(u64),
     /// Every test of the exercise has passed.
     Solved,
 }

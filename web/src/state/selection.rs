@@ -63,7 +63,7 @@ impl Selection {
 }
 
 /// Returns the `data-about` token for `subject`, or `None` for the whole system.
-pub fn about_attribute(subject: Selected) -> Option<String> {
+/*>>data_about_token*/ pub fn about_attribute(subject: Selected) -> Option<String> {
     subject_token(subject)
 }
 
@@ -81,7 +81,7 @@ fn subject_token(subject: Selected) -> Option<String> {
 }
 
 /// Parses a `data-about` token into its subject.
-pub fn parse_about(token: &str) -> Option<Selected> {
+/*>>parse_data_about_token*/ pub fn parse_about(token: &str) -> Option<Selected> {
     let Some((kind, number)) = token.split_once('-') else {
         return match token {
             "gateway" => Some(Selected::Gateway),
@@ -101,7 +101,7 @@ pub fn parse_about(token: &str) -> Option<Selected> {
 }
 
 /// Returns the `data-about` value that lists `event` and all its subjects.
-pub fn about_event(event: &Event) -> String {
+/*>>data_about_for_event*/ pub fn about_event(event: &Event) -> String {
     let site = match event.site {
         Site::Client(_) => None,
         Site::Gateway => Some(Selected::Gateway),
@@ -122,7 +122,7 @@ pub fn about_event(event: &Event) -> String {
 }
 
 /// Returns the `data-about` value that lists a log entry's subjects, most relevant first.
-pub fn about_entry(entry: &EntryView) -> String {
+/*>>data_about_for_log_entry*/ pub fn about_entry(entry: &EntryView) -> String {
     let subjects = [
         entry.task.map(Selected::Task),
         entry.container.map(Selected::Container),
@@ -134,7 +134,7 @@ pub fn about_entry(entry: &EntryView) -> String {
 
 /// An item that the inspector can show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Selected {
+/*>>SelectedItem*/ pub enum Selected {
     /// The system as a whole.
     #[default]
     System,

@@ -117,7 +117,7 @@ pub enum Dialog {
 pub struct Ui {
     /// The language.
     pub lang: Lang,
-    /// Light or dark.
+    /// The colour theme that the user chose.
     pub theme: Theme,
     /// The item shown in the inspector.
     pub selected: Selected,
@@ -140,7 +140,7 @@ pub struct Ui {
     /// The suggested action shown at the foot of the page.
     pub offer: Option<Offer>,
     /// A short note that goes away by itself.
-    pub note: Option<String>,
+    /*>>toast*/ pub note: Option<String>,
     /// Index of the running built-in scenario, or `None` for a custom one.
     pub builtin_index: Option<usize>,
     /// Number of workers if the default scenario is running, at its original or another size.
@@ -178,7 +178,7 @@ pub struct Ui {
     /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
     /// A breakpoint condition that failed to parse, with the error.
-    pub parse_error: Option<(String, ParseError)>,
+    /*>>breakpoint_parse_error*/ pub parse_error: Option<(String, ParseError)>,
 }
 
 impl Ui {
@@ -206,7 +206,7 @@ impl Ui {
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would
     /// spoil the question posed by a figure, exercise or lecture.
-    pub fn looks_ahead(&self) -> bool {
+    /*>>precomputes_run*/ pub fn looks_ahead(&self) -> bool {
         let may_pose_question =
             self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();

@@ -53,9 +53,9 @@ impl Colours {
         self.classes.get(usize::from(class % 8)).map_or("", String::as_str)
     }
 
-    /// Returns the colour of a consensus term.
-    pub fn term(&self, term: u64) -> &str {
-        self.terms.get((term % 6) as usize).map_or("", String::as_str)
+    /// Returns the term colour at the zero-based palette index `index`, which wraps around. Consensus term 1 has index 0.
+    pub fn term(&self, index: u64) -> &str {
+        self.terms.get((index % 6) as usize).map_or("", String::as_str)
     }
 }
 

@@ -6,10 +6,10 @@ use switchyard_picture::text::{Text, meaning};
 use yew::{Html, html};
 
 /// The `data-about` token for the number of a consensus term.
-pub const TERM: &str = "term";
+/*>>CONSENSUS_TERM_TOKEN*/ pub const TERM: &str = "term";
 
 /// Renders `label`, with its glossary definition as a tooltip if it has one.
-pub fn term(scene: &Scene, label: Text) -> Html {
+/*>>glossary_term*/ pub fn term(scene: &Scene, label: Text) -> Html {
     let word = scene.translate(label);
     match meaning(scene.ui.lang, label) {
         Some(meaning) => {

@@ -8,7 +8,7 @@ use switchyard_picture::{actions, library};
 use yew::{Callback, Html, html};
 
 /// Renders the headline: `message`, an optional button, and the picture's parameter control (knob).
-pub fn line(scene: &Scene, message: String, offer: Option<(String, Option<Command>)>) -> Html {
+/*>>headline_bar*/ pub fn line(scene: &Scene, message: String, offer: Option<(String, Option<Command>)>) -> Html {
     // The introductory scenario (index 0) is about the page itself and has no lesson.
     let has_links = scene.ui.base_builtin_index().is_some_and(|index| index > 0);
     // Each child keeps its position, so that Yew does not re-create the knob during a drag.
@@ -49,7 +49,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
 
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js`
 /// defines the element.
-pub fn related(scene: &Scene) -> Html {
+/*>>related_links*/ pub fn related(scene: &Scene) -> Html {
     let address = scene.ui.base_builtin_key().map(|key| format!("play/#{key}"));
     html! { <switchyard-related of={address} lang={scene.ui.lang.tag()} /> }
 }
@@ -64,15 +64,14 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
 
 /// Returns the label and command for starting a policy race, which is offered when there is no node
 /// to crash.
-pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
+/*>>race_suggestion*/ pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
     let command =
         ActionContext::new(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
     Some((scene.translate(Text::LeadRace).to_owned(), Some(command)))
 }
 
-/// Returns the headline of a built-in scenario, or the first sentence of another scenario's
-/// summary.
-pub fn summary(scene: &Scene) -> String {
+/// Returns the headline of a built-in scenario, or else the first sentence of the scenario's summary, or else its title. After a manual policy change, returns a notice of that change instead.
+/*>>scenario_headline_text*/ pub fn summary(scene: &Scene) -> String {
     if has_policy_by_hand(&scene.frame) {
         return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
     }
@@ -103,7 +102,7 @@ pub fn description(scene: &Scene) -> String {
 }
 
 /// Returns the scenario's full summary, translated if the scenario is built in.
-pub fn whole_summary(scene: &Scene) -> String {
+/*>>full_scenario_summary*/ pub fn whole_summary(scene: &Scene) -> String {
     let untranslated = || scene.frame.session().scenario().summary.clone();
     builtin_key(scene)
         .and_then(|key| scenario_summary(scene.ui.lang, key))

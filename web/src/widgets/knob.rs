@@ -10,14 +10,14 @@ use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-/// Renders the knob if the stage shows a picture that has one.
-pub fn knob(scene: &Scene) -> Html {
+/// Renders the knob if the stage shows a picture that has one, unless the user has changed a policy manually.
+/*>>parameter_knob*/ pub fn knob(scene: &Scene) -> Html {
     html! { if scene.ui.shows_picture(&scene.frame) && !has_policy_by_hand(&scene.frame) { { control(scene) } } }
 }
 
 /// Returns whether the user has changed a policy manually. The knob and headline must then stop
 /// naming the scenario's policy.
-pub fn has_policy_by_hand(frame: &Frame) -> bool {
+/*>>has_manual_policy_change*/ pub fn has_policy_by_hand(frame: &Frame) -> bool {
     frame
         .session()
         .inputs()

@@ -7,8 +7,7 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use switchyard_text::capitalised;
 use yew::{Html, html};
 
-/// Renders the notes bar. It is hidden in a race, whose lanes show their own notes, and in embedded
-/// figures, whose readers cannot act on them.
+/// Renders the notes bar. The bar is hidden in a race, whose lanes show their own notes, in embedded figures, whose readers cannot act on them, and in the branch comparison, the job table and the cluster view.
 pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.notes.is_empty()
         && scene.ui.embed.is_none()

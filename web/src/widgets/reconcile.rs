@@ -10,7 +10,7 @@ use web_sys::{Document, Element as Dom};
 const SVG_NAMESPACE: Option<&str> = Some("http://www.w3.org/2000/svg");
 
 /// A DOM element and the content last written to it.
-pub struct Mirrored {
+/*>>RenderedElement*/ pub struct Mirrored {
     /// The element as last written, without its children.
     drawn: Element,
     dom: Dom,
@@ -25,7 +25,7 @@ fn key(element: &Element) -> Option<&str> {
 /// Updates the children of `parent` from `old` to `new`, and returns the state for the next call.
 /// DOM errors are ignored, because they require malformed names or values, which `SvgBuilder` does
 /// not produce.
-pub fn mirror(
+/*>>reconcile_children*/ pub fn mirror(
     document: &Document,
     parent: &Dom,
     old: Vec<Mirrored>,

@@ -9,7 +9,7 @@ use switchyard_picture::script::{halt_sentence, role_texts};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the button that opens the editor for `role`. Embedded figures and exercises have none.
+/// Renders the button that opens the editor for `role`. Renders nothing in embedded figures and exercises, or while that editor is open.
 pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let has_script = scene.frame.session().scenario().policies.script(role).is_some();
     let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });

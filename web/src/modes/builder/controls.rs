@@ -21,17 +21,17 @@ pub(super) struct Form<'a> {
 
 /// An option of a `<select>`: its value, its label and the edit that it makes. The current option
 /// has no edit.
-pub(super) type Choice<'a> = (&'a str, &'a str, Option<Edit>);
+/*>>SelectOption*/ pub(super) type Choice<'a> = (&'a str, &'a str, Option<Edit>);
 
 /// A function that converts typed text to an edit. Returning `None` reverts the field.
 type Parse = dyn Fn(&str) -> Option<Edit>;
 
 impl Form<'_> {
-    pub(super) fn emit(self) -> Callback<Edit> {
+    /*>>edit_callback*/ pub(super) fn emit(self) -> Callback<Edit> {
         self.scene.emit.reform(|edit| Command::Build(BuildRequest::Edit(Box::new(edit))))
     }
 
-    pub(super) fn on<E>(self, edit: Edit) -> Callback<E> {
+    /*>>apply_on_event*/ pub(super) fn on<E>(self, edit: Edit) -> Callback<E> {
         self.emit().reform(move |_| edit.clone())
     }
 
@@ -135,7 +135,7 @@ impl Form<'_> {
     }
 
     /// Renders the selector for a probability distribution, and its parameters.
-    pub(super) fn shape(self, label: Text, id: &str, shape: Option<Shape>) -> Html {
+    /*>>distribution_rows*/ pub(super) fn shape(self, label: Text, id: &str, shape: Option<Shape>) -> Html {
         let (Some(shape), lang) = (shape, self.scene.ui.lang) else { return html! {} };
         let param = |(label, path, text): (&str, String, String)| {
             row(label, self.path_input(&path, text, ("", "")))

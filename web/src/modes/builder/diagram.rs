@@ -20,8 +20,7 @@ const ROWS_MAX: usize = 6;
 const DOTS_MAX: usize = 8;
 /// Maximum number of waiting tasks drawn in a row.
 const QUEUE_MAX: usize = 6;
-/// Maximum number of columns at which tiers are expanded to show replica rows. With more columns,
-/// only the selected tier is expanded.
+/// Maximum number of columns at which every tier that is alone in its column is expanded to show replica rows. With more columns, such a tier is only expanded while selected.
 const WIDE_COLUMNS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
@@ -43,6 +42,7 @@ pub(super) fn diagram(scene: &Scene, state: &BuilderState, load: &TierLoad) -> H
     }
 }
 
+/// Returns the CSS for a wire's width, from 3 px at a `weight` of 0 to 14 px at 1.
 fn wire_width(weight: f64) -> String {
     format!("--width:{}px", format_decimal(3.0 + 11.0 * weight, 0))
 }
@@ -103,7 +103,7 @@ impl Diagram<'_> {
                 html! { <div class="builder-passing" ~style={wire_width(weight)}></div> }
             }
         };
-        // Label only the first wire into each card, because the labels would overlap.
+        // Label only the first wire into each card, because the labels would overlap. `ends[1]` is the vertical position of a wire's target.
         let is_first = |(index, wire): &(usize, &Wire)| {
             column.wires[..*index].iter().all(|earlier| earlier.ends[1] != wire.ends[1])
         };
@@ -222,6 +222,7 @@ impl Diagram<'_> {
 /// More than `DOTS_MAX` workers are shown as a count.
 fn dots(replicas: &[&WorkerView], holds_worker: bool) -> Html {
     let running = || replicas.iter().flat_map(|worker| &worker.running);
+    // A replica has one worker per CPU, which is resource 0.
     let total = replicas.iter().map(|worker| worker.capacity[0].ceil() as usize).sum::<usize>();
     let busy = running().count();
     let working = running().filter(|task| !holds_worker || !task.remaining.is_zero()).count();

@@ -29,8 +29,7 @@ fn snap_step(end: Time) -> u64 {
     10_u64.pow((end.0 / 50).max(1).ilog10())
 }
 
-/// Returns the edit that adds a fault. A slowdown lasts for the whole run. Other faults start a
-/// quarter into the run, or after the last fault.
+/// Returns the edit that adds a fault. A slowdown lasts for the whole run, and other faults for about a 30th of it. They start a sixth of the run after the last fault ends, if that is within the first three quarters, and otherwise a quarter into the run.
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = form.scene.frame.timeline_end;
     let step = snap_step(form.scene.frame.timeline_end);
@@ -49,13 +48,12 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     Edit::Fault(None, Some(Fault { kind, node, from, to }))
 }
 
-pub(super) fn tier_fault(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
+/*>>tier_fault_edit*/ pub(super) fn tier_fault(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
     Some(new_fault(form, kind, form.system.tiers.get(tier)?.first_replica.clone()?))
 }
 
-/// Returns the edit that crashes the control node that leads at the end of the run, and therefore
-/// after the last fault.
-pub(super) fn leader_crash(form: Form) -> Option<Edit> {
+/// Returns the edit that crashes the control node that leads at the end of the run (and therefore after the last fault), or the first control node if none leads. Returns `None` if the control plane is not replicated.
+/*>>leader_crash_edit*/ pub(super) fn leader_crash(form: Form) -> Option<Edit> {
     let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
     let leader = frame
         .leader()
@@ -110,12 +108,12 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
         Some(())
     };
     let view = &scene.frame.view;
-    let controls = view
+    let control_nodes = view
         .control
         .iter()
         .filter(|_| system.scenario().is_replicated() && fault.kind.key() != "slow");
     let mut names = system.scenario().node_names();
-    names.extend(controls.map(|node| scene.frame.replica_name(node.id)));
+    names.extend(control_nodes.map(|node| scene.frame.replica_name(node.id)));
     names.extend((!names.contains(&fault.node)).then(|| fault.node.clone()));
     let moved_to = |node: &String| {
         Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }))
@@ -195,6 +193,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
             faults.iter().filter(|other| other.from < stored.from).map(|other| {
                 px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0
             });
+        // The CSS class and available width of a label inside, after and before the bar. The numbers are margins in CSS pixels.
         let label_slots = [
             (None, right.min(next) - left - 24.0),
             (Some("beside"), next - right.max(left + 24.0) - 12.0),

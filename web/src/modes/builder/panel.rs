@@ -89,6 +89,7 @@ fn clients(form: Form) -> Html {
 
 fn control_plane(form: Form) -> Html {
     let set = |policy: Policy<Consensus>| {
+        // The first policy in the table is the default, which the scenario leaves unset.
         let text = if policy.index() == 0 { "null".to_owned() } else { to_inline_yaml(&policy) };
         Edit::Set("control".to_owned(), text)
     };

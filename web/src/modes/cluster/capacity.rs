@@ -31,7 +31,7 @@ pub fn controls(cx: &ViewContext) -> Html {
     controls.into_iter().collect()
 }
 
-pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
+/*>>fits_answer*/ pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
     let max_count = fits.nodes.first().map_or(0, |node| node.count);
     let node = |node: &Group| {
         meter(&node.name, node.count as f64, max_count as f64, node.count.to_string())
@@ -63,7 +63,7 @@ pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
     }
 }
 
-pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
+/*>>repack_answer*/ pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
     let mut nodes_by_cause: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for retained in &repack.kept {
         let name = retained.pod.as_ref().map_or_else(

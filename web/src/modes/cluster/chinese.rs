@@ -16,7 +16,7 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
 
 /// Translates `sentence` to Chinese. The standard Kubernetes topologies have Chinese names, and a
 /// custom label is surrounded by spaces.
-pub fn translated(sentence: &Sentence) -> String {
+/*>>translate*/ pub fn translated(sentence: &Sentence) -> String {
     let mut values = sentence.values.clone();
     let index =
         TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, index)| *index);
@@ -162,7 +162,7 @@ fn template(phrase: Phrase) -> &'static str {
     }
 }
 
-fn detail(detail: Detail) -> &'static str {
+/*>>detail_template*/ fn detail(detail: Detail) -> &'static str {
     match detail {
         Detail::ClusterSays => "集群的说法是“{1}”。从这些文件看不出原因。",
         Detail::Unchecked => "未检查：{1}。除此之外：{0}",

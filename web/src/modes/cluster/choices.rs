@@ -5,12 +5,12 @@ use switchyard::cluster::{Change, Names, Overview};
 use switchyard_picture::text::Text;
 
 /// Number of rows that a long list shows initially.
-pub const ROWS: usize = 20;
+/*>>INITIAL_ROWS*/ pub const ROWS: usize = 20;
 /// Maximum number of rows that a list shows. The command-line tool prints all rows.
 pub const ROWS_MAX: usize = 1_280;
 
 /// Initial text of the field for a custom pod manifest.
-const MANIFEST: &str = "\
+/*>>DEFAULT_MANIFEST*/ const MANIFEST: &str = "\
 kind: Pod
 metadata: {name: new}
 spec:
@@ -21,7 +21,7 @@ spec:
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
-    Why,
+    /*>>WhyPending*/ Why,
     WhatIf,
     Fits,
     Repack,
@@ -67,6 +67,7 @@ pub struct Choices {
     pub fit_workload: String,
     pub manifest: String,
     pub names: Names,
+    /// Number of rows that a long list currently shows.
     pub rows: usize,
 }
 

@@ -42,7 +42,7 @@ pub fn tabs(cx: &ViewContext) -> Html {
 }
 
 /// Returns a summary of the cluster's size: its numbers of nodes, pods and pending pods.
-pub fn size(cx: &ViewContext) -> String {
+/*>>size_summary*/ pub fn size(cx: &ViewContext) -> String {
     let overview = cx.overview;
     let pending: usize = overview.pending.iter().map(|group| 1 + group.alike.len()).sum();
     let nodes = cx.count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
@@ -74,7 +74,7 @@ pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
 
 /// Returns a note on where the cluster came from. For the user's files, the note states that they
 /// stay in the browser.
-pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
+/*>>origin_note*/ pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
     scene.translate(match *dump.0 {
         Source::Example => Text::ClusterExample,
         Source::Link(_) => Text::ClusterFromLink,

@@ -17,7 +17,7 @@ pub struct ViewContext<'a> {
     pub choose: &'a Callback<Choice>,
 }
 
-pub fn translated(lang: Lang, sentence: &Sentence) -> String {
+/*>>translate_sentence*/ pub fn translated(lang: Lang, sentence: &Sentence) -> String {
     match lang {
         Lang::En => sentence.text.clone(),
         Lang::Zh => chinese::translated(sentence),
@@ -32,12 +32,12 @@ pub fn format_refusal(lang: Lang, refusal: &Refusal) -> String {
 }
 
 /// Returns a pod's name without its namespace.
-pub fn short_name(name: &str) -> &str {
+/*>>without_namespace*/ pub fn short_name(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }
 
 /// Returns a node's name without its domain. An IP address is returned unchanged.
-pub fn host(name: &str) -> &str {
+/*>>short_hostname*/ pub fn host(name: &str) -> &str {
     name.split('.')
         .next()
         .filter(|host| !host.bytes().all(|byte| byte.is_ascii_digit()))
@@ -45,7 +45,7 @@ pub fn host(name: &str) -> &str {
 }
 
 /// Formats `part / total` as a CSS percentage.
-pub fn percent(part: f64, total: f64) -> String {
+/*>>css_percent*/ pub fn percent(part: f64, total: f64) -> String {
     format!("{:.2}%", 100.0 * part / total.max(1.0))
 }
 
@@ -54,7 +54,7 @@ pub fn option(value: &str, label: &str, chosen: &str) -> Html {
 }
 
 /// Renders an `<optgroup>`, or nothing if `options` is empty.
-pub fn group(label: &'static str, options: Vec<Html>) -> Html {
+/*>>option_group*/ pub fn group(label: &'static str, options: Vec<Html>) -> Html {
     html! { if !options.is_empty() { <optgroup {label}>{ for options.into_iter() }</optgroup> } }
 }
 
@@ -63,7 +63,7 @@ impl ViewContext<'_> {
         self.scene.translate(text)
     }
 
-    pub fn translated(&self, sentence: &Sentence) -> String {
+    /*>>translate_sentence*/ pub fn translated(&self, sentence: &Sentence) -> String {
         translated(self.scene.ui.lang, sentence)
     }
 
@@ -76,7 +76,7 @@ impl ViewContext<'_> {
             .join(separator)
     }
 
-    pub fn count(&self, count: usize, singular: Text, plural: Text) -> String {
+    /*>>format_count*/ pub fn count(&self, count: usize, singular: Text, plural: Text) -> String {
         self.scene.ui.lang.count(count as u64, singular, plural)
     }
 
@@ -95,7 +95,7 @@ impl ViewContext<'_> {
         html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
     }
 
-    pub fn workloads(&self, chosen: &str) -> Vec<Html> {
+    /*>>workload_options*/ pub fn workloads(&self, chosen: &str) -> Vec<Html> {
         self.overview
             .workloads
             .iter()
@@ -126,7 +126,7 @@ impl ViewContext<'_> {
 
     /// Renders pod moves on a shared time axis. A bar is hollow while the pod has no node, and
     /// filled while it starts.
-    pub fn moves(&self, moves: &[&Move]) -> Html {
+    /*>>moves_table*/ pub fn moves(&self, moves: &[&Move]) -> Html {
         let shown = &moves[..moves.len().min(self.choices.rows)];
         let Some(end) = shown.iter().map(|pod_move| pod_move.ready).max() else { return html! {} };
         let bar_style = |from: u64, to: u64| {

@@ -142,11 +142,11 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
         .iter()
         .flat_map(|zone| &zone.bars)
         .all(|other| other.passed <= bar.passed);
-    let marked = explanation
+    let highlighted_node = explanation
         .remedies
         .get(cx.choices.remedy)
         .map_or(&explanation.node, |remedy| &remedy.node);
-    let is_marked = marked.as_ref().is_some_and(|node| bar.nodes.contains(node));
+    let is_marked = highlighted_node.as_ref().is_some_and(|node| bar.nodes.contains(node));
     let name = match &bar.nodes[..] {
         [node] => abbreviate(host(node)),
         nodes => format!("×{}", nodes.len()),

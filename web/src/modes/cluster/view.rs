@@ -201,7 +201,7 @@ impl View {
         }
     }
 
-    fn answer(&self, question: &Question) -> Option<&Answer> {
+    /*>>cached_answer*/ fn answer(&self, question: &Question) -> Option<&Answer> {
         self.answers.iter().find(|(cached, _)| cached == question).map(|(_, answer)| answer)
     }
 
@@ -237,7 +237,7 @@ impl View {
         }
     }
 
-    fn answers(&self, cx: &Context<Self>, view_cx: &ViewContext) -> Html {
+    /*>>answer_panel*/ fn answers(&self, cx: &Context<Self>, view_cx: &ViewContext) -> Html {
         let tab = view_cx.choices.tab;
         let question = view_cx.choices.question();
         let answer = question.as_ref().and_then(|question| self.answer(question));

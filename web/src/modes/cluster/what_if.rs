@@ -120,7 +120,7 @@ pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
     }
 }
 
-fn setback(cx: &ViewContext, setback: &Setback) -> Html {
+/*>>problem_card*/ fn setback(cx: &ViewContext, setback: &Setback) -> Html {
     let title = match setback.kind {
         SetbackKind::Blocked => Text::ClusterBlocked,
         SetbackKind::Pending => Text::ClusterStaysPending,

@@ -118,7 +118,7 @@ fn nodes(scene: &Scene) -> Html {
 }
 
 /// Returns the command for the input kind `name`, or the reason why it is unavailable.
-fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
+/*>>command_for_input_kind*/ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
     let input = match (node_input(name), node) {
         (Some(make), Some(node)) => make(node.clone()),
         (Some(_), None) => return Err(scene.translate(Text::TaskSelect).to_owned()),
@@ -137,7 +137,7 @@ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, 
 struct PolicyForm {
     /// The policy chosen so far, and the input that applies it.
     chosen: Option<(PolicyView, Input)>,
-    /// Keys of the parameters that the exercise sets, which are visible from the start.
+    /// Keys of the parameters that the exercise sets to non-default values, which are visible from the start.
     pinned: Vec<&'static str>,
 }
 

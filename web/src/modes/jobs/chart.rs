@@ -51,7 +51,7 @@ impl Axis {
 
 /// Renders the column headings shared by the Gantt table and the comparison table. If `axis` is
 /// given, its labels appear above the charts.
-pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
+/*>>table_head*/ pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
     // The Gantt table shows each formula below its heading. The comparison table only has it in the
     // heading's tooltip.
     let metric_heading = |name: Text, formula: Text| {
@@ -135,7 +135,7 @@ pub(super) fn chart(
 
 /// Returns the calculation of the average waiting time. With more than a few jobs, shows the total
 /// instead of each term.
-fn sum(schedule: &Schedule) -> String {
+/*>>mean_waiting_calculation*/ fn sum(schedule: &Schedule) -> String {
     const TERMS_MAX: usize = 8;
     let count = schedule.times.len();
     if count > TERMS_MAX {

@@ -11,7 +11,7 @@ use switchyard_picture::text::Text;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 
-pub(super) fn label(column: Column) -> Text {
+/*>>column_label*/ pub(super) fn label(column: Column) -> Text {
     match column {
         Column::Name => Text::JobsJob,
         Column::Arrival => Text::JobsArrival,
@@ -21,7 +21,7 @@ pub(super) fn label(column: Column) -> Text {
     }
 }
 
-fn id(row_index: usize, column: Column) -> String {
+/*>>cell_id*/ fn id(row_index: usize, column: Column) -> String {
     format!("job-{row_index}-{}", column.index())
 }
 
@@ -96,7 +96,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
 fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
     let emit = scene.emit.clone();
     Callback::from(move |event: Event| {
-        let text = event.dyn_ref_clipboard().unwrap_or_default();
+        let text = event.clipboard_text().unwrap_or_default();
         let is_list = !text.contains(['\n', '\t'])
             && text.trim_start().starts_with(|first: char| first.is_ascii_digit() || first == '(')
             && text.contains(')');
@@ -112,11 +112,11 @@ fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
 
 /// Access to the clipboard text of a paste event.
 trait PasteEventExt {
-    fn dyn_ref_clipboard(&self) -> Option<String>;
+    fn clipboard_text(&self) -> Option<String>;
 }
 
 impl PasteEventExt for Event {
-    fn dyn_ref_clipboard(&self) -> Option<String> {
+    fn clipboard_text(&self) -> Option<String> {
         use wasm_bindgen::JsCast;
         self.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text/plain").ok()
     }

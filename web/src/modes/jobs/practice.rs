@@ -170,11 +170,11 @@ fn explanation(
     };
     let name = |job: usize| set.jobs[job].name.as_str();
     let time = number(at.0);
-    let [measure, rule] = rule_texts(set, method);
+    let [ranking_key, rule] = rule_texts(set, method);
     let ranked = |(job, value): &RankedJob| match value {
         Some(value) => scene.fill(
             Text::PracticeRanked,
-            &[name(*job), scene.translate(measure), &format_trimmed(*value, 2)],
+            &[name(*job), scene.translate(ranking_key), &format_trimmed(*value, 2)],
         ),
         None => name(*job).to_owned(),
     };

@@ -12,7 +12,7 @@ use switchyard_picture::text::{Lang, Text, phrase, policy_name, policy_summary};
 use yew::{Component, Context, Html, html};
 
 /// The protocol selection dialog.
-pub struct Chooser {
+/*>>ProtocolChooser*/ pub struct Chooser {
     chosen: Vec<ControlPolicy>,
 }
 

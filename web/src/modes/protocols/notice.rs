@@ -9,7 +9,7 @@ use switchyard_picture::wording::vocabulary::mistake_question;
 use yew::{Html, html};
 
 /// Renders the notice, or nothing if no rule is broken.
-pub fn notice(scene: &Scene) -> Html {
+/*>>broken_rule_notice*/ pub fn notice(scene: &Scene) -> Html {
     mistake_question(&scene.frame.view, scene.ui.lang)
         .map(|question| line(scene, question))
         .unwrap_or_default()

@@ -21,7 +21,7 @@ const QUEUE_CHART_HEIGHT: f64 = 28.0;
 
 /// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a
 /// single run.
-pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
+/*>>running_spans*/ pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
     lane.session()
         .spans()
         .iter()

@@ -108,7 +108,8 @@ fn line<'a>(curves: &Curves, measure: Measure, lane: usize, name: &'a str) -> Se
 }
 
 /// Draws the confidence band of `lane`.
-fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measure, lane: usize) {
+/*>>draw_confidence_band*/ fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measure, lane: usize) {
+    // `side` is 0 for the interval's lower bound and 1 for its upper bound.
     let edge = |side: usize| {
         move |point: &Point| {
             Some((

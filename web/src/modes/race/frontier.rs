@@ -40,7 +40,7 @@ pub(super) fn chart(
         ]
     };
     let winners = || (0..lanes.len()).filter(|index| is_on_frontier[*index]);
-    // Sort by cost. Insertion sort is enough for at most six lanes.
+    // Sort the `[cost, p99]` points by cost. Insertion sort is enough for at most six lanes.
     let mut steps: Vec<[f64; 2]> = Vec::new();
     for point in winners().filter_map(|index| points[index]) {
         steps.insert(steps.partition_point(|other| other[0] < point[0]), point);

@@ -24,7 +24,7 @@ use web_sys::Element;
 use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
 
 /// Renders the lane's letter and its policy selectors.
-pub(super) fn head(
+/*>>header*/ pub(super) fn head(
     scene: &Scene,
     index: usize,
     choices: &[LaneChoice],

@@ -13,8 +13,7 @@ use switchyard_picture::wording::metrics::{
 };
 use yew::{Html, classes, html};
 
-/// Metrics and their verdict texts in order of priority, for races that do not show mean
-/// turnaround. The first metric in which the lanes differ decides.
+/// Metrics and their verdict texts in order of priority, for races that do not show mean turnaround. The first metric that has a strict winner among the lanes that finish their work decides.
 const VERDICTS: [(&str, Text); 11] = [
     ("clients_failed", Text::VerdictFewest),
     ("detector_time", Text::VerdictQuickest),
@@ -45,7 +44,7 @@ pub(super) struct MetricRow {
 }
 
 /// Computes the metrics that suit the scenario, for all lanes.
-pub(super) fn table(
+/*>>metric_rows*/ pub(super) fn table(
     scene: &Scene,
     lanes: &[LaneState],
     shortfalls: &[Option<Work>],
@@ -77,13 +76,9 @@ pub(super) fn table(
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
     // A scenario without deadlines has no misses, so show utilisation instead.
-    let replace_missed = |entry: (&'static str, Text)| {
-        if entry.0 == "missed" && !uses_deadlines {
-            ("utilisation", Text::BusyShort)
-        } else {
-            entry
-        }
-    };
+    let replace_missed = |(key, label): (&'static str, Text)| {
+if key == "missed" && !uses_deadlines { ("utilisation", Text::BusyShort) } else { (key, label) }
+};
     let available_rows = |metrics: &[(&'static str, Text)]| -> Vec<MetricRow> {
         // Keep these rows even before they have values, so that the layout does not shift.
         let is_always_shown =
@@ -184,7 +179,7 @@ fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html>
         .iter()
         .enumerate()
         .filter_map(|(index, work)| Some((index, work.as_ref()?.share_undone())));
-    let (worst_lane, share) = shares.max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let (worst_lane, share) = shares.max_by(|(_, left), (_, right)| left.total_cmp(right))?;
     let winners = || (0..shortfalls.len()).filter(|index| shortfalls[*index].is_none());
     let text = match winners().count() {
         0 => Text::VerdictAllUndone,
@@ -245,7 +240,7 @@ fn mean_verdict(scene: &Scene, mean: &MetricRow) -> Option<Html> {
     let (worst_lane, worst_mean) = mean
         .eligible_values()
         .filter(|(index, _)| !mean.best[*index])
-        .max_by(|a, b| a.1.total_cmp(&b.1))?;
+        .max_by(|(_, left), (_, right)| left.total_cmp(right))?;
     let reduction = format_percent(1.0 - best_mean / worst_mean);
     let text = if winners().count() == 1 { Text::Verdict } else { Text::VerdictTie };
     Some(html! {

@@ -23,7 +23,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, NodeRef, Properties, classes, html};
 
 /// Idle time after typing before the script is run, in milliseconds.
-const PAUSE_MS: u32 = 450;
+/*>>DEBOUNCE_MS*/ const PAUSE_MS: u32 = 450;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -55,7 +55,7 @@ pub struct CodeField {
     /// The text before it was replaced, until the next edit. A series of examples keeps the text
     /// before the first.
     replaced: Option<Rc<str>>,
-    pause: Option<Timeout>,
+    /*>>debounce_timer*/ pause: Option<Timeout>,
     /// Whether Tab indents. Tab moves the focus instead after Escape, or while the user is just
     /// tabbing through the page.
     tab_indents: Rc<std::cell::Cell<bool>>,

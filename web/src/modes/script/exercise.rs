@@ -16,7 +16,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{Component, Context, Html, Properties, html};
 
 /// Number of steps that the tests run before yielding to the browser.
-const STEPS: u64 = 5_000;
+/*>>STEPS_PER_SLICE*/ const STEPS: u64 = 5_000;
 /// Time for which the tests wait for the editor to submit its latest text, in milliseconds.
 const SETTLING_MS: u32 = 100;
 
@@ -31,8 +31,8 @@ pub struct Props {
 pub enum Msg {
     /// Starts the tests.
     RunTests,
-    /// Continues the tests for another `STEPS` steps.
-    Judge,
+    /// Continues the tests for another slice of steps.
+    /*>>ContinueTests*/ Judge,
 }
 
 #[derive(Default)]

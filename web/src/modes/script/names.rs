@@ -10,9 +10,9 @@ use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
 /// Minimum number of steps of a slider for a real-valued parameter.
-const POSITIONS: f64 = 100.0;
+/*>>SLIDER_STEPS_MIN*/ const POSITIONS: f64 = 100.0;
 /// The functions that a script may define besides that of its role.
-const OPTIONAL: [(&str, Text); 4] = [
+/*>>OPTIONAL_FUNCTIONS*/ const OPTIONAL: [(&str, Text); 4] = [
     ("preemptive", Text::ScriptPreemptive),
     ("quantum", Text::ScriptQuantum),
     ("enqueued", Text::ScriptEnqueued),
@@ -47,7 +47,7 @@ pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
 }
 
 /// Renders the table of the parameters, variables and optional functions available to the script.
-pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
+/*>>reference_table*/ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
     let values = scene.frame.session().world().script_values(role);
     let row = |name: &str, help: &str, value: Option<String>| {
         html! { <tr><th scope="row"><code>{ name }</code></th><td>{ help }</td><td>{ value }</td></tr> }

@@ -49,7 +49,7 @@ impl Boxes {
             (UNNAMED, false),
             (Sizes { is_vertical: true, ..UNNAMED }, false),
         ];
-        let best = candidates.into_iter().map(layout).min_by(|a, b| a.0.total_cmp(&b.0));
+        let best = candidates.into_iter().map(layout).min_by(|(left_overflow, ..), (right_overflow, ..)| left_overflow.total_cmp(right_overflow));
         let (_, layers, cell, named) = best.expect("there are four ways");
         let mut path: Vec<usize> =
             (0..vertices.len()).filter(|index| vertices[*index].critical).collect();
@@ -182,7 +182,7 @@ mod tests {
     }
 
     /// Returns the YAML of a fork-join graph with `count` parallel tasks.
-    fn fan(count: usize) -> String {
+    /*>>fork_join_yaml*/ fn fan(count: usize) -> String {
         let middle = |index: usize| format!("{{name: m{index}, work: 1s, after: [a]}}");
         let middle: Vec<_> = (0..count).map(middle).collect();
         let after: Vec<_> = (0..count).map(|index| format!("m{index}")).collect();

@@ -45,13 +45,16 @@ struct Cell {
 
 impl Squares {
     pub fn new(vertices: &[VertexView], narrow: bool) -> Self {
+        // The side of a square in pixels, which shrinks as the number of tasks grows.
         let side = match vertices.len() {
             ..=700 => 12,
             701..=2_000 => 9,
             2_001..=4_000 => 6,
             _ => 5,
         };
-        let available_height = available_size(narrow).1 - 44;
+        let (_, picture_height) = available_size(narrow);
+// Leave space for the list of running tasks below the squares.
+let available_height = picture_height - 44;
         let rows = (available_height / (side + GAP)).max(1) as usize;
         let mut order: Vec<usize> = (0..vertices.len()).collect();
         order.order_by_key(|index| (vertices[*index].level, *index));
@@ -147,7 +150,7 @@ impl Squares {
     }
 
     /// Returns the vertex displayed by the square at the given point.
-    fn hit(&self, (x, y): (f64, f64), marks: &[VertexMark]) -> Option<usize> {
+    /*>>vertex_at*/ fn hit(&self, (x, y): (f64, f64), marks: &[VertexMark]) -> Option<usize> {
         let within =
             |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;

@@ -9,10 +9,10 @@ use yew::{Html, html};
 
 /// Renders the histogram with markers at the median and 99th percentile. Each bar is an upper bound
 /// in seconds and a task count.
-pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
-    let (Some(first), Some(last)) = (bars.first(), bars.last()) else { return html! {} };
-    let from = bucket(first.0);
-    let to = bucket(last.0);
+/*>>histogram*/ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
+    let (Some(&(first_upper, _)), Some(&(last_upper, _))) = (bars.first(), bars.last()) else { return html! {} };
+    let from = bucket(first_upper);
+    let to = bucket(last_upper);
     let count = (to - from + 1) as f64;
     let max_count = bars.iter().map(|(_, tasks)| *tasks).max().unwrap_or(1);
     let width = 1_000.0 / count;
@@ -43,8 +43,8 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
     let label = scene.fill(
         Text::BarsLabel,
         &[
-            &format_seconds(lower(first.0)),
-            &format_seconds(last.0),
+            &format_seconds(lower(first_upper)),
+            &format_seconds(last_upper),
             &format_seconds(stat.p50),
             &format_seconds(stat.p99),
         ],
@@ -61,7 +61,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
                     </svg>
                     { mark("p50", stat.p50) }{ mark("p99", stat.p99) }
                 </div>
-                <div class="axis" aria-hidden="true"><span class="left" ~style={String::from("left:0")}>{ format_seconds(lower(first.0)) }</span><span class="right" ~style={String::from("left:100%")}>{ format_seconds(last.0) }</span></div>
+                <div class="axis" aria-hidden="true"><span class="left" ~style={String::from("left:0")}>{ format_seconds(lower(first_upper)) }</span><span class="right" ~style={String::from("left:100%")}>{ format_seconds(last_upper) }</span></div>
             </div>
         </figure>
     }
@@ -85,7 +85,7 @@ fn edges(bucket_index: i64) -> (f64, f64) {
 }
 
 /// Returns the lower bound of the bar that ends at `upper`, in seconds.
-fn lower(upper: f64) -> f64 {
+/*>>lower_bound*/ fn lower(upper: f64) -> f64 {
     edges(bucket(upper)).0 / 1e6
 }
 

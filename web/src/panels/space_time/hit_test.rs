@@ -59,11 +59,10 @@ impl SpaceTime {
             (distance / LINE_HIT_DISTANCE, seq)
         });
         let hits = dots.chain(lines).filter(|(distance, _)| *distance <= 1.0);
-        hits.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, seq)| seq)
+        hits.min_by(|(left, _), (right, _)| left.total_cmp(right)).map(|(_, seq)| seq)
     }
 
-    /// Returns the event at which keyboard navigation starts: the selected event, or else the
-    /// latest one.
+    /// Returns the event at which keyboard navigation starts: the selected event or, if there is none, the latest past event. Returns `None` if that event is outside the visible range.
     pub(super) fn initial_target(&self, cx: &Context<Self>) -> Option<Seq> {
         let scene = cx.props();
         let (first, end) = self.marks.range;

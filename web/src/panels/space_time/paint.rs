@@ -35,9 +35,9 @@ pub struct Picture<'a> {
     /// The class of each task, indexed by task ID.
     pub classes: &'a [ClassId],
     /// The selected task.
-    pub task: Option<TaskId>,
+    /*>>selected_task*/ pub task: Option<TaskId>,
     /// The row of the selected participant.
-    pub row: Option<usize>,
+    /*>>selected_row*/ pub row: Option<usize>,
     /// The selected event.
     pub selected_event: Option<Seq>,
     /// The causal past and future of the hovered or focused event.
@@ -251,7 +251,8 @@ impl Canvas {
         for line in &picture.marks.lines {
             let ends = self.line_endpoints(picture, line);
             if line.lost {
-                crosses.push((ends[2], ends[3]));
+                let [_, _, end_x, end_y] = ends;
+crosses.push((end_x, end_y));
             }
             lines_by_style.entry(self.line_style(colours, picture, line)).or_default().push(ends);
         }
@@ -349,6 +350,7 @@ impl Canvas {
             Weight::Elected => {
                 self.fill(&colours.text, opacity);
                 context.begin_path();
+                // The outline of a crown.
                 for (index, (dx, dy)) in [
                     (-6.0, 4.0),
                     (-7.0, -4.0),

@@ -14,7 +14,7 @@ const ENTRIES_MAX: usize = 10 * FILES_MAX;
 
 /// Returns the dropped entries if they include a folder. The browser provides entries only during
 /// the drop event.
-pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
+/*>>entries_if_folder_dropped*/ pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     let items = get(data, "items").unchecked_into::<Array>();
     let entries: Vec<JsValue> = items
         .iter()
@@ -26,7 +26,7 @@ pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
 
 /// Returns the YAML and JSON files under `entries`, skipping hidden ones, or `None` if there are
 /// too many entries.
-pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
+/*>>manifest_files*/ pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
     let mut pending: Vec<(JsValue, usize)> = entries.into_iter().map(|entry| (entry, 0)).collect();
     let mut found = Vec::new();
     let mut entries_left = ENTRIES_MAX;

@@ -11,7 +11,7 @@ use switchyard_picture::frame::Frame;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// Returns the command that applies `input` to the selected worker, if the session allows it.
-pub(super) fn on_worker(
+/*>>apply_to_selected_worker*/ pub(super) fn on_worker(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
@@ -21,7 +21,7 @@ pub(super) fn on_worker(
 
 /// Returns the command that applies `input` to the selected worker or control node, if the session
 /// allows it.
-pub(super) fn on_node(
+/*>>apply_to_selected_node*/ pub(super) fn on_node(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
@@ -32,7 +32,7 @@ pub(super) fn on_node(
 }
 
 /// Returns the command that applies `input` to the selected control node, if the session allows it.
-pub(super) fn on_replica(
+/*>>apply_to_selected_replica*/ pub(super) fn on_replica(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
@@ -124,7 +124,7 @@ pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a Co
 
 /// Slows the selected node: a worker runs at half speed, and a control node gets a processing
 /// delay.
-pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
+/*>>slow_down_selected*/ pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
     let slow = match context.selected {
         Selected::Replica(_) => {
             Slow::control(selected_replica(context)?.name.clone(), Duration::from_millis(20))
@@ -134,7 +134,7 @@ pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
     allowed_command(context, Input::Slow(slow))
 }
 
-pub(super) fn full_speed(context: &ActionContext) -> Result<Command, String> {
+/*>>restore_full_speed*/ pub(super) fn full_speed(context: &ActionContext) -> Result<Command, String> {
     if let Selected::Replica(_) = context.selected {
         return on_replica(context, |node| Input::Slow(Slow::control(node, Duration::ZERO)));
     }
@@ -207,7 +207,7 @@ pub(super) fn joint_change(
 }
 
 /// Adds a new control node as a learner.
-pub(super) fn add_control(context: &ActionContext) -> Result<Command, String> {
+/*>>add_control_node*/ pub(super) fn add_control(context: &ActionContext) -> Result<Command, String> {
     allowed_command(
         context,
         Input::AddLearner(format!("n{}", context.frame.view.control.len() + 1)),

@@ -18,7 +18,7 @@ const VERSION: u32 = 1;
 /// The JSON file format for several runs.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct List {
+/*>>RunListFile*/ struct List {
     #[serde(rename = "switchyard-runs")]
     version: u32,
     runs: Vec<Listed>,
@@ -26,7 +26,7 @@ struct List {
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Listed {
+/*>>RunListEntry*/ struct Listed {
     name: String,
     saved_ms: u64,
     link: String,

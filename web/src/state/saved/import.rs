@@ -11,7 +11,7 @@ use web_sys::File;
 ///
 /// # Errors
 /// Returns an error if the runs cannot be stored, in which case none is saved.
-pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError> {
+/*>>import_files*/ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError> {
     let mut files = Vec::new();
     for file in chosen {
         let name = file.name();

@@ -105,7 +105,7 @@ pub fn new_id() -> String {
 ///
 /// # Errors
 /// Returns an error if the browser refuses or fails to read the database.
-pub async fn entries() -> Result<Listing, StorageError> {
+/*>>list_runs*/ pub async fn entries() -> Result<Listing, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES], TransactionMode::ReadOnly)?;
     let values = transaction.object_store(ENTRIES)?.get_all(None, None)?.await?;
@@ -125,7 +125,7 @@ pub async fn entries() -> Result<Listing, StorageError> {
 ///
 /// # Errors
 /// Returns an error if the database cannot be read or the run no longer exists.
-pub async fn link(id: &str) -> Result<String, StorageError> {
+/*>>load_link*/ pub async fn link(id: &str) -> Result<String, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[LINKS], TransactionMode::ReadOnly)?;
     let value = transaction.object_store(LINKS)?.get(JsValue::from_str(id))?.await?;
