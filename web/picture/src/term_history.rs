@@ -26,7 +26,7 @@ pub struct RoleSpan {
     /// The term, ballot, epoch or view.
     pub period: Term,
     /// The ordinal number of `period`, which determines its colour.
-    pub term: u64,
+    /*>>term_ordinal*/ pub term: u64,
     /// The role; `None` while the node is down.
     pub role: Option<Role>,
 }
@@ -70,7 +70,7 @@ impl TermHistory {
 
     /// Returns the spans in which a node was the leader, latest first. Each has the ordinal number
     /// of its term, its start time, and its end time if it has ended.
-    pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
+    /*>>leader_spans*/ pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
         let spans = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));
         let leader_spans = spans.filter(|(span, _)| span.role == Some(Role::Leader));

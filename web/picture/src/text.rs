@@ -1,4 +1,4 @@
-//! All user-visible text of the page, in English and Simplified Chinese.
+//! The page's user-visible text, in English and Simplified Chinese.
 //!
 //! [`page`] is the catalogue, with one entry for each string. [`policy`] translates the English
 //! names in the core's policy tables, [`glossary`] defines labels, [`class`] translates the class

@@ -45,10 +45,10 @@ pub fn time_ticks(from: Time, to: Time, max_steps: u64) -> Vec<(Time, String)> {
         .collect()
 }
 
-/// Returns the end of a timeline that must include `latest`. The end is rounded up, so that the
-/// timeline grows in occasional steps instead of continuously.
+/// Returns the end of a timeline that must include `latest`. The end is at least 10 s and is rounded up, so that the timeline grows in occasional steps instead of continuously.
 pub fn timeline_end(latest: Time) -> Time {
     let latest = latest.0.max(10 * SECOND);
+    // Half of the largest power of two that does not exceed `latest`.
     let unit = 1 << (63 - latest.leading_zeros()).saturating_sub(1);
     let step = time_step(Duration(unit), 1).0;
     Time(latest.div_ceil(step) * step)
@@ -56,6 +56,7 @@ pub fn timeline_end(latest: Time) -> Time {
 
 /// Rounds `max_value` up to a round number for the top of a value axis.
 pub fn axis_max(max_value: f64) -> f64 {
+    // Count in whole thousandths, rounded up.
     let scale = 1_000.0;
     let scaled = (max_value.max(0.001) * scale + 0.999) as u64;
     round_up(scaled) as f64 / scale

@@ -12,7 +12,7 @@ use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard::trace::{Event, EventKind, Site, Trace};
 
-/// The maximum number of buckets, twice the number that is drawn.
+/// The maximum number of buckets. At least half of them are in use once their width has doubled.
 const BUCKETS_MAX: usize = 512;
 /// The maximum number of marks. Later ones are dropped.
 const MARKS_MAX: usize = 200;
@@ -23,15 +23,15 @@ const ARRIVALS_MAX: usize = 256;
 /// The kind of event that a timeline mark represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A node crashed.
+    /// A node crashed, or a safety property was violated.
     Crash,
     /// The failure detector declared a node down, or another fault occurred.
     Down,
-    /// A node came back.
+    /// A fault or a transition ended: for example, a node restarted, the network healed or a drain finished.
     Recovered,
     /// A new leader was elected.
     Elected,
-    /// A policy was changed, a node joined or left.
+    /// A change that is neither a fault nor a recovery, such as a new policy, a node joining or leaving, scaling, or a job's next stage.
     Change,
 }
 
@@ -40,7 +40,7 @@ pub enum MarkKind {
 pub struct Timeline {
     /// The version of the branch that this data describes, from
     /// [`switchyard::session::Session::revision`].
-    edition: u64,
+    /*>>revision*/ edition: u64,
     next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
     bucket_width: u64,
@@ -65,14 +65,14 @@ pub struct TimelineMark {
     /// The site at which the event occurred.
     pub site: Site,
     /// The mark's label, in which `{0}` is the node's name.
-    pub name: Text,
+    /*>>label*/ pub name: Text,
 }
 
 impl Timeline {
-    /// Creates an empty timeline for the given branch `edition`.
-    pub fn new(edition: u64) -> Self {
+    /// Creates an empty timeline for the given `revision` of a branch.
+    pub fn new(revision: u64) -> Self {
         Self {
-            edition,
+            edition: revision,
             next_seq: Seq(0),
             bucket_width: 1 << 15,
             counts: Vec::new(),
@@ -82,11 +82,10 @@ impl Timeline {
         }
     }
 
-    /// Adds the events of `trace` that have not been read yet. Starts over if `edition` has
-    /// changed.
-    pub fn catch_up(&mut self, edition: u64, trace: &Trace) {
-        if edition != self.edition {
-            *self = Self::new(edition);
+    /// Adds the events of `trace` that have not been read yet. Starts over if `revision` has changed.
+    pub fn catch_up(&mut self, revision: u64, trace: &Trace) {
+        if revision != self.edition {
+            *self = Self::new(revision);
         }
         for event in trace.since(self.next_seq) {
             self.count(event);
@@ -105,12 +104,12 @@ impl Timeline {
         self.marks.iter().rev().find(|mark| mark.seq < next)
     }
 
-    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that
-    /// have the same class and arrival time.
+    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that have the same class and arrival time. Returns `None` if the arrival is not simulated yet or is not among the first `ARRIVALS_MAX`.
     pub fn arrival(&self, task: TaskId) -> Option<(ClassId, Time, usize)> {
         let arrival = self.arrivals.get(task.index())?;
         let before = self.arrivals[..task.index()].iter().filter(|other| *other == arrival).count();
-        Some((arrival.0, arrival.1, before))
+        let (class, at) = *arrival;
+Some((class, at, before))
     }
 
     /// Returns the history of the control nodes' roles and terms.
@@ -125,7 +124,7 @@ impl Timeline {
         for mark in self.marks.iter().filter(|mark| mark.node == Some(node)) {
             match (mark.kind, intervals.last_mut()) {
                 (MarkKind::Crash, _) => intervals.push((mark.at, None)),
-                (MarkKind::Recovered, Some(last)) => last.1 = last.1.or(Some(mark.at)),
+                (MarkKind::Recovered, Some((_, end))) => *end = end.or(Some(mark.at)),
                 _ => {}
             }
         }
@@ -148,7 +147,7 @@ impl Timeline {
         sums.into_iter().map(|sum| sum as f64 / max_sum as f64).collect()
     }
 
-    fn count(&mut self, event: &Event) {
+    /*>>record_event*/ fn count(&mut self, event: &Event) {
         while event.at.0 / self.bucket_width >= BUCKETS_MAX as u64 {
             self.bucket_width *= 2;
             self.counts = self.counts.chunks(2).map(|pair| pair.iter().sum()).collect();
@@ -175,12 +174,12 @@ impl Timeline {
 }
 
 /// Returns the kind of timeline mark for an event, or `None` if it gets no mark.
-pub fn mark_of(kind: &EventKind) -> Option<MarkKind> {
+/*>>timeline_mark_kind*/ pub fn mark_of(kind: &EventKind) -> Option<MarkKind> {
     marks::for_event(kind).map(|(mark, _)| mark)
 }
 
 /// Returns the worker node that `event` concerns, if any.
-pub fn node_of(event: &Event) -> Option<NodeId> {
+/*>>affected_worker*/ pub fn node_of(event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::TaskAssigned { node, .. }
         | EventKind::TaskCompleted { node, .. }

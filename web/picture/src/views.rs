@@ -28,7 +28,7 @@ pub struct EmbedLayout {
 impl EmbedLayout {
     /// The whole cluster with playback controls. This is the layout for a URL without a `views`
     /// parameter.
-    pub const STAGE: Self = Self {
+    /*>>WHOLE_CLUSTER*/ pub const STAGE: Self = Self {
         stage: true,
         starts_with_picture: false,
         main_only: false,

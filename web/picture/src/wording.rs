@@ -174,7 +174,7 @@ fn order_refused(
     )
 }
 
-/// Implements [`sentence`] for events about a control node or the network between control nodes.
+/// Implements [`sentence`] for the remaining events that occur at the control node `id`.
 fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) -> String {
     let name = frame.replica_name(id);
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
@@ -249,7 +249,7 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
     }
 }
 
-/// Implements [`sentence`] for events that concern only a worker node.
+/// Implements [`sentence`] for events that concern only a worker node. Returns an empty string for any other event.
 fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
     let describe = |text: Text, node: NodeId| lang.fill(text, &[&frame.node_name(node)]);
     match *kind {
@@ -282,10 +282,10 @@ pub struct Narration {
     pub text: String,
     /// Whether the text reports an event rather than a status, and is therefore worth reading
     /// aloud.
-    pub is_news: bool,
+    /*>>reports_event*/ pub is_news: bool,
 }
 
-/// The caption below the main picture: an event, and its meaning or the resulting state.
+/// The caption below the main picture: a sentence about an event, the current state or the result, and a line of detail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageCaption {
     /// The main sentence.
@@ -367,7 +367,7 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
 
 /// Describes `event` as a complete sentence with a full stop. Names from the scenario are never
 /// capitalised.
-pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
+/*>>event_headline*/ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     const CAPITALISED_WORDS: [&str; 4] = ["the ", "all ", "safety ", "services "];
     let mut text = news_sentence(frame, lang, event);
     if CAPITALISED_WORDS.iter().any(|word| text.starts_with(word)) {
@@ -378,7 +378,7 @@ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
 
 /// Describes `event` for a caption. For a node that was declared down, reports how many tasks were
 /// requeued as a result, if any. Otherwise returns [`sentence`].
-pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
+/*>>caption_sentence*/ pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
     let trace = frame.trace();
     let after = trace

@@ -1,8 +1,6 @@
 //! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
 //!
-//! Every scenario has the same parts: the queue, the bins, the schedule and a bar for each class,
-//! job or tenant. The scenario's [`Topic`] selects the main part, which is still shown when space
-//! is short.
+//! The parts are the queue, the bins, the schedule and a bar for each class, job, tenant or team. The scenario's [`Topic`] selects the main part, which is still shown when space is short. Gangs that hold capacity while they wait get their own layout, with only the bins and a card for each gang.
 
 mod model;
 mod bins;

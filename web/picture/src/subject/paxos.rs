@@ -1,5 +1,4 @@
-//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the
-//! list of ballots (the "ladder").
+//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the list of ballots.
 //!
 //! Every node is an acceptor, and is drawn a second time as a proposer once it has started a
 //! ballot. If a run has several decrees, the latest is shown.
@@ -65,9 +64,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule,
-/// the knob toggles that rule. If the timeouts are too long for duelling proposers, it sets the
-/// second proposer's start time. Otherwise it sets the random backoff.
+/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule, the knob toggles that rule. If the script starts two proposers and the timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise it sets the random backoff.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
     if let Some(mistake) = control.mistake() {
@@ -88,7 +85,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         && min_timeout >= Common::default().timeout[0]
     {
         let presets =
-            [5_000, 15_000, 25_000, 45_000].map(|after| (first_start + Duration(after)).0 as f64);
+            [5_000, 15_000, 25_000, 45_000].map(|delay_micros| (first_start + Duration(delay_micros)).0 as f64);
         let presets: Vec<_> = presets
             .into_iter()
             .filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64))
@@ -114,18 +111,18 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         );
         Choice::new(label, "control.paxos.election_timeout_max", (min_timeout + wait).to_string())
     };
-    let presets = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
+    let presets_micros = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
     Some(Knob::numeric(
         lang.translate(Text::PaxosKnobWait),
         max_timeout.0.saturating_sub(min_timeout.0) as f64,
-        &presets,
+        &presets_micros,
         choice,
     ))
 }
 
 /// Returns a knob that switches between the correct `protocol` and its variant with the deliberate
 /// bug `mistake`.
-pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
+/*>>deliberate_bug_knob*/ pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
         let label =
             lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });

@@ -30,7 +30,7 @@ const INPUTS_MAX: usize = 32;
 /// The number of latest faults that are searched for the one that an event ends.
 const FAULT_SEARCH_MAX: usize = 256;
 
-pub fn world(frame: &Frame) -> Ref<'_, World> {
+/*>>world_of*/ pub fn world(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
         session
             .compared_world()
@@ -109,6 +109,7 @@ fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
         EventKind::NodePaused { node } => (Some(node), Some(Text::Paused)),
         EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (Some(node), None),
         EventKind::NodeSlowed { node, speed } => {
+            // The event's `speed` is in thousandths, and the 0.5 allows for its rounding.
             let is_slow = frame
                 .worker(node)
                 .is_some_and(|worker| f64::from(speed) + 0.5 < worker.nominal_speed * 1e3);

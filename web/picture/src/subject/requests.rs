@@ -31,7 +31,7 @@ pub const PICTURE: Picture = Picture {
     knob: knob::knob,
 };
 
-/// The height of a pipeline that is drawn alone.
+/// The maximum height of a pipeline that is drawn alone.
 const MAIN_HEIGHT: f64 = 220.0;
 /// The minimum height of a pipeline.
 const ROW_HEIGHT_MIN: f64 = 66.0;
@@ -72,7 +72,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/// Draws only the first layer, the clients and the server that they call. Returns the height used.
+/// Draws only the first layer, which consists of the clients and the server that they call. Returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);
     let area = canvas.area.split_top(MAIN_HEIGHT, 0.0).0;

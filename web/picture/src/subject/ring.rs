@@ -43,7 +43,7 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
-/// Returns the share of keys that the last membership change moved.
+/// Returns the share of keys or shard replicas that the last membership change moved, or `None` if nothing has an owner or the membership has not changed.
 pub fn moved_share(frame: &Frame) -> Option<f64> {
     Some(owners_of(frame).filter(|owners| owners.has_changed())?.share(owners::RingItem::has_moved))
 }
@@ -109,7 +109,7 @@ fn draw_owners(
 }
 
 /// A function that draws the content of a card.
-type Card = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
+/*>>DrawCard*/ type Card = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(data) = &scenario.data else {
@@ -119,7 +119,8 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             "load_factor",
             &[1.0, 1.25, 2.0, 4.0, 100.0],
         );
-        return factor.or_else(|| {
+        // The last balancer, `bounded_load`, is left out because it has the knob above.
+return factor.or_else(|| {
             Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6]))
         });
     };
@@ -136,15 +137,15 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         ));
     }
     let partitioners = owners::PARTITIONERS;
-    let current = owners::key_and_label(data.partitioner).0;
+    let (current, _) = owners::key_and_label(data.partitioner);
     let name = |key: &str| {
-        partitioners.iter().find(|entry| entry.1 == key).map_or("", |entry| lang.translate(entry.2))
+        partitioners.iter().find(|(_, other, _)| *other == key).map_or("", |(.., name)| lang.translate(*name))
     };
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
     Some(Knob::categorical(
         lang.translate(Text::RingKnobPartitioner),
         current,
-        &partitioners.map(|entry| entry.1),
+        &partitioners.map(|(_, key, _)| key),
         choice,
     ))
 }

@@ -12,7 +12,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 /// Draws the number of waiting tasks over the whole run, on top of the baseline run's line. Returns
 /// the chart's scale.
-pub fn chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
+/*>>draw_chart*/ pub fn chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
     let points = |frame: &Frame| -> Vec<_> {
         let series = &frame.view.metrics.series;
         (0..)

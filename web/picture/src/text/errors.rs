@@ -8,7 +8,7 @@
 macro_rules! lines {
     ($($english:literal, $chinese:literal;)*) => {
         /// Pairs of an English format string of the core and its Chinese template.
-        pub const LINES: &[(&str, &str)] = &[$(($english, $chinese)),*];
+        pub const TRANSLATIONS: &[(&str, &str)] = &[$(($english, $chinese)),*];
     };
 }
 
@@ -22,7 +22,7 @@ mod source;
 use super::Lang;
 
 /// The start of the spelling suggestion that may be appended to any message.
-const HINT: &str = " (did you mean \"";
+/*>>SUGGESTION_PREFIX*/ const HINT: &str = " (did you mean \"";
 
 /// Templates that wrap another message to add its location or a count.
 const WRAPPERS: &[(&str, &str)] = &[
@@ -41,7 +41,7 @@ const WRAPPERS: &[(&str, &str)] = &[
 
 /// Messages into which the core inserts a single word of its own, with that word filled in so that
 /// it is translated too.
-const WORDS: &[(&str, &str)] = &[
+/*>>SPECIALISED_TEMPLATES*/ const WORDS: &[(&str, &str)] = &[
     ("there is no field {:?}: expected one of {}", "没有字段“{0}”：可用的有 {1}"),
     ("there is no kind {:?}: expected one of {}", "没有类型“{0}”：可用的有 {1}"),
     ("there is no metric {:?}: expected one of {}", "没有指标“{0}”：可用的有 {1}"),
@@ -63,7 +63,7 @@ impl TranslateError for Lang {
     }
 }
 
-fn chinese(message: &str) -> String {
+/*>>to_chinese*/ fn chinese(message: &str) -> String {
     if let Some((rest, word)) =
         message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(HINT))
     {
@@ -86,7 +86,7 @@ fn chinese(message: &str) -> String {
         }
     }
     let translations =
-        [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
+        [WORDS, run::TRANSLATIONS, file::TRANSLATIONS, script::TRANSLATIONS, notes::TRANSLATIONS].into_iter().flatten();
     let matches = translations
         .filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
     // If several templates match, prefer the one with the most literal text.
@@ -100,9 +100,9 @@ fn chinese(message: &str) -> String {
     translated.unwrap_or_else(|| message.to_owned())
 }
 
-/// Returns the Chinese translation of a message without placeholders.
+/// Returns the Chinese translation of `message` if it appears literally in the table of [`run`].
 fn phrase(message: &str) -> Option<&'static str> {
-    run::LINES.iter().find(|(english, _)| *english == message).map(|(_, chinese)| *chinese)
+    run::TRANSLATIONS.iter().find(|(english, _)| *english == message).map(|(_, chinese)| *chinese)
 }
 
 /// Splits `template` into pairs of literal text and the name of the following placeholder, plus the
@@ -134,7 +134,7 @@ fn parse_template(template: &str) -> (Vec<(String, &str)>, String) {
 
 /// The text matched by a placeholder, and whether it was quoted. Quoted text is user input and is
 /// not translated.
-type Value<'m> = (&'m str, bool);
+/*>>PlaceholderValue*/ type Value<'m> = (&'m str, bool);
 
 /// Matches `message` against `template`. Returns the number of bytes matched literally and the
 /// placeholders' values.
@@ -224,7 +224,7 @@ mod tests {
     #[test]
     fn chinese_templates_use_only_placeholders_of_the_english() {
         for (english, chinese) in
-            [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten()
+            [WORDS, run::TRANSLATIONS, file::TRANSLATIONS, script::TRANSLATIONS, notes::TRANSLATIONS].into_iter().flatten()
         {
             let available = parse_template(english).0.len();
             for (_, name) in parse_template(chinese).0 {

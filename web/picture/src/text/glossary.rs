@@ -254,7 +254,7 @@ const DEFINITIONS: &[Definition] = &[
 ];
 
 /// Returns the one-line definition of `label`, or `None` if it has no glossary entry.
-pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
+/*>>glossary_definition*/ pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
     let &(_, english, chinese) =
         DEFINITIONS.iter().find(|(labels, _, _)| labels.contains(&label))?;
     Some(if lang == Lang::Zh { chinese } else { english })
@@ -265,7 +265,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_meaning_is_one_short_line_in_both_languages() {
+    fn definitions_are_one_short_line_in_both_languages() {
         for (labels, english, chinese) in DEFINITIONS {
             let [english_is_formula, chinese_is_formula] =
                 [english, chinese].map(|line| line.starts_with("= "));
@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_label_has_one_meaning_at_most() {
+    fn a_label_has_at_most_one_definition() {
         for text in Text::ALL {
             let lines = DEFINITIONS.iter().filter(|line| line.0.contains(text)).count();
             assert!(lines <= 1, "{text:?} has {lines}");

@@ -614,19 +614,19 @@ const PARAMS: &[Translation] = &[
 /// Returns the policy's name in `lang`.
 pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key)
-        .map_or_else(|| pseudo::apply(entry.name), |translation| translation.1)
+        .map_or_else(|| pseudo::apply(entry.name), |(_, name, _)| *name)
 }
 
 /// Returns the name of the policy with this `key`, or an empty string if family `F` has no such
 /// policy.
-pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
+/*>>policy_name_by_key*/ pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
     F::entry_of(key).map_or("", |entry| policy_name::<F>(lang, entry))
 }
 
 /// Returns the policy's one-sentence summary in `lang`.
 pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key)
-        .map_or_else(|| pseudo::apply(entry.summary), |translation| translation.2)
+        .map_or_else(|| pseudo::apply(entry.summary), |(.., summary)| *summary)
 }
 
 /// Returns a parameter's display name in `lang`. The English name is normally its key in scenario
@@ -641,13 +641,13 @@ pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
         (_, key) => key,
     };
     param_translation(lang, policy, param)
-        .map_or_else(|| english.replace('_', " "), |translation| translation.1.to_owned())
+        .map_or_else(|| english.replace('_', " "), |&(_, name, _)| name.to_owned())
 }
 
 /// Returns a parameter's help text in `lang`.
 pub fn param_help(lang: Lang, policy: &str, param: &'static Param) -> &'static str {
     param_translation(lang, policy, param)
-        .map_or_else(|| pseudo::apply(param.help), |translation| translation.2)
+        .map_or_else(|| pseudo::apply(param.help), |(.., help)| *help)
 }
 
 fn param_translation(lang: Lang, policy: &str, param: &Param) -> Option<&'static Translation> {
@@ -675,7 +675,7 @@ fn chinese_policy(family: &str, policy: &str) -> Option<&'static Translation> {
     POLICIES
         .iter()
         .chain(resilience::POLICIES)
-        .find(|translation| translation.0.split_once('/') == Some((family, policy)))
+        .find(|(key, ..)| key.split_once('/') == Some((family, policy)))
 }
 
 #[cfg(test)]
@@ -693,7 +693,7 @@ mod tests {
     use switchyard::retry::Retry;
     use switchyard::standby::Standby;
 
-    fn check<F: Family>() {
+    /*>>assert_family_is_translated*/ fn check<F: Family>() {
         for entry in F::TABLE.iter().chain(F::entry_of(switchyard::script::KEY)) {
             assert!(
                 chinese::<F>(Lang::Zh, entry.key).is_some(),

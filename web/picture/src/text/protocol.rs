@@ -257,21 +257,22 @@ const REASONS: &[(&str, &str)] = &[
 ];
 
 /// Translates a role name or a phrase of a protocol profile into `lang`.
-pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
+/*>>translate_protocol_phrase*/ pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {
         Lang::En => pseudo::apply(english),
         Lang::Zh => {
-            PHRASES.iter().find(|entry| entry.0 == english).map_or(english, |entry| entry.1)
+            PHRASES.iter().find(|(key, _)| *key == english).map_or(english, |(_, chinese)| *chinese)
         }
     }
 }
 
 /// Returns the sentence template for a protocol's decision `reason`, with field names in braces.
-pub fn reason_sentence(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
+/*>>reason_template*/ pub fn reason_sentence(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
     let chinese = REASONS
         .iter()
-        .find(|entry| lang == Lang::Zh && entry.0.split_once('/') == Some((protocol, reason)));
-    Some(chinese.or(profile(protocol)?.reasons.iter().find(|entry| entry.0 == reason))?.1)
+        .find(|(key, _)| lang == Lang::Zh && key.split_once('/') == Some((protocol, reason)));
+    let english = profile(protocol)?.reasons.iter().find(|(key, _)| *key == reason);
+chinese.or(english).map(|(_, template)| *template)
 }
 
 #[cfg(test)]

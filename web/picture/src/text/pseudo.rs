@@ -29,7 +29,7 @@ pub fn apply(text: &'static str) -> &'static str {
     if IS_ENABLED.load(Ordering::Relaxed) { stretch_cached(text) } else { text }
 }
 
-fn stretch_cached(text: &'static str) -> &'static str {
+/*>>pseudo_localise_cached*/ fn stretch_cached(text: &'static str) -> &'static str {
     STRETCHED
         .with_borrow_mut(|cache| *cache.entry(text).or_insert_with(|| String::leak(stretch(text))))
 }
@@ -38,9 +38,8 @@ fn stretch_cached(text: &'static str) -> &'static str {
 /// extend further up or down.
 const ACCENTED: [&str; 2] = ["åƀćđéƒğĥíĵķĺɱñóþɋŕšţúṽŵẋýž", "ÅƁĆĐÉƑĞĤÍĴĶĹṀÑÓÞɊŔŠŢÚṼŴẊÝŽ"];
 
-/// Pseudo-localises `text`, as in `[Şţóṕ one two]`: accents every letter outside placeholders and
-/// appends words to make it 40 % longer.
-fn stretch(text: &str) -> String {
+/// Pseudo-localises `text`: accents every letter outside placeholders and appends words to make it 40 % longer. For example, `Stop {0} now` becomes `[Šţóþ {0} ñóŵ one]`.
+/*>>pseudo_localise*/ fn stretch(text: &str) -> String {
     let mut out = String::from("[");
     let mut in_placeholder = false;
     for ch in text.chars() {

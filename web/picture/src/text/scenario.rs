@@ -10,7 +10,7 @@ use super::{Lang, Text};
 /// A built-in scenario's key, group, Chinese title and Chinese summary.
 type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
 
-const LINES: &[ScenarioEntry] = &[
+/*>>ENTRIES*/ const LINES: &[ScenarioEntry] = &[
     (
         "playground",
         Text::GroupStart,
@@ -710,7 +710,7 @@ const LINES: &[ScenarioEntry] = &[
 ];
 
 /// The groups of the chooser, in their order.
-pub const GROUPS: [Text; 19] = [
+/*>>SCENARIO_GROUPS*/ pub const GROUPS: [Text; 19] = [
     Text::GroupStart,
     Text::GroupConsensus,
     Text::GroupProtocols,
@@ -748,8 +748,8 @@ const GROUP_OF: [(&str, Text); COUNT] = {
             row -= TABLES[table].len();
             table += 1;
         }
-        let entry = TABLES[table][row];
-        groups[index] = (entry.0, entry.1);
+        let (key, group, ..) = TABLES[table][row];
+        groups[index] = (key, group);
         index += 1;
     }
     groups
@@ -758,21 +758,21 @@ const GROUP_OF: [(&str, Text); COUNT] = {
 /// Returns the group of the scenario with this `key`, or the first group if it is not listed.
 pub fn scenario_group(key: &str) -> Text {
     static TABLE: [(&str, Text); COUNT] = GROUP_OF;
-    TABLE.iter().find(|entry| entry.0 == key).map_or(GROUPS[0], |entry| entry.1)
+    TABLE.iter().find(|(other, ..)| *other == key).map_or(GROUPS[0], |(_, group)| *group)
 }
 
 /// Returns the scenario's Chinese title, or `None` if `lang` is not Chinese or `key` is unknown.
 pub fn scenario_title(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { find_entry(key).map(|entry| entry.2) } else { None }
+    if lang == Lang::Zh { find_entry(key).map(|(_, _, title, _)| *title) } else { None }
 }
 
 /// Returns the scenario's Chinese summary, or `None` if `lang` is not Chinese or `key` is unknown.
 pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { find_entry(key).map(|entry| entry.3) } else { None }
+    if lang == Lang::Zh { find_entry(key).map(|(.., summary)| *summary) } else { None }
 }
 
 fn find_entry(key: &str) -> Option<&'static ScenarioEntry> {
-    TABLES.into_iter().flatten().find(|entry| entry.0 == key)
+    TABLES.into_iter().flatten().find(|(other, ..)| *other == key)
 }
 
 #[cfg(test)]
@@ -783,7 +783,7 @@ mod tests {
     fn every_built_in_scenario_is_listed_in_a_shown_group() {
         for (key, _) in switchyard::builtin::SCENARIOS {
             assert!(
-                find_entry(key).is_some_and(|entry| GROUPS.contains(&entry.1)),
+                find_entry(key).is_some_and(|(_, group, ..)| GROUPS.contains(group)),
                 "{key} has no line here"
             );
         }

@@ -69,7 +69,7 @@ const EXAMPLES: &[(&str, &str)] = &[
 ];
 
 /// Returns the help text in `lang` for a name available to scripts.
-pub fn name_help(lang: Lang, name: &Name) -> &'static str {
+/*>>script_name_help*/ pub fn name_help(lang: Lang, name: &Name) -> &'static str {
     lookup(lang, NAMES, name.name).unwrap_or_else(|| pseudo::apply(name.help))
 }
 
@@ -79,7 +79,7 @@ pub fn example_title(lang: Lang, example: &Example) -> &'static str {
 }
 
 fn lookup(lang: Lang, table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {
-    table.iter().find(|entry| lang == Lang::Zh && entry.0 == key).map(|entry| entry.1)
+    table.iter().find(|(other, _)| lang == Lang::Zh && *other == key).map(|(_, chinese)| *chinese)
 }
 
 #[cfg(test)]

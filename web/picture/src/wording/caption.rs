@@ -70,8 +70,7 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
 }
 
-/// Returns the caption for a replicated control plane. Recent faults, reads and refusals are
-/// reported unless an election is in progress. Otherwise the caption describes the leadership.
+/// Returns the caption for a replicated control plane. A notable event, such as a fault, read or refusal, is reported if it is recent and newer than any leadership event, unless an election is in progress. A worker's event also yields to a fresh election result. Otherwise the caption describes the leadership.
 fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
@@ -130,8 +129,7 @@ fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
     StageCaption { text: leadership(frame, lang), detail: task_summary(frame, lang) }
 }
 
-/// Returns whether playback is running and the leadership has just changed. Captions stay long
-/// enough to be read, so showing another event now would hide the result.
+/// Returns whether playback is running and a control node has just crashed, campaigned or been elected. Captions stay long enough to be read, so showing another event now would hide the result.
 fn is_election_fresh(frame: &Frame) -> bool {
     let trace = frame.trace();
     let max_age_micros = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
@@ -183,8 +181,7 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     Some(caption)
 }
 
-/// Returns whether `node` is still in the state into which `event` put it. A leader must also have
-/// no rival, unless the event is recent.
+/// Returns whether `node` is still in the state into which `event` put it. A leader must also be the effective leader and, unless the event is recent, have no rival.
 fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     let leaders = frame
         .view
@@ -263,7 +260,7 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
 }
 
 /// Returns a formatted list of the nodes that voted for the leader elected in `event`.
-pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
+/*>>format_voters*/ pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
     let Site::Control(node) = event.site else { return String::new() };
     let trace = frame.trace();
     format_names(frame, lang, &votes(trace.until(event.seq).rev().take(EVENT_WINDOW), node))
@@ -284,7 +281,7 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
 
 /// Returns the latest event in which a vote was refused to `node`. The event's sentence includes
 /// the reason.
-fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<&'a Event> {
+/*>>latest_vote_refusal*/ fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<&'a Event> {
     past.find(|event| match &event.kind {
         EventKind::Consensus { note } => {
             matches!(**note, Why::Voted { candidate, granted: false, .. } if candidate == node)
@@ -295,7 +292,7 @@ fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Op
 
 /// Returns the other nodes whose votes `node` has counted since it became a candidate, in order of
 /// arrival.
-fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
+/*>>counted_voters*/ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
     let mut voters = Vec::new();
     for event in past.filter(|event| event.site == Site::Control(node)) {
         let EventKind::Consensus { note } = &event.kind else { continue };
@@ -311,9 +308,8 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<Repl
     voters
 }
 
-/// Returns the time from the last message that `node` received from a leader until it first became
-/// a pre-candidate or candidate.
-fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
+/// Returns the time from the last message that `node` received from a leader until it first became a pre-candidate or candidate. `past` is ordered latest first. Returns `None` if either event is missing, or if the node has restarted or led since that message.
+/*>>leader_silence*/ fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
     const FROM_LEADERS: [MessageKind; 3] =
         [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
     let mut campaign_start = None;

@@ -1,5 +1,4 @@
-//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a
-//! share of the cluster compared with the fair or guaranteed share.
+//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the equal or guaranteed share.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour};
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
@@ -26,7 +25,7 @@ pub struct Row {
     colour: Colour,
     /// The length of the bar, from 0 to 1.
     pub fraction: f64,
-    /// The position of the mark for the fair or guaranteed share, from 0 to 1.
+    /// The position of the mark for the equal or guaranteed share, from 0 to 1.
     pub mark: Option<f64>,
 }
 
@@ -111,7 +110,7 @@ fn job_rows(model: &Model) -> Vec<Row> {
     model.jobs().iter().enumerate().take(ROWS_MAX).map(row).collect()
 }
 
-pub fn status(lang: Lang, job: &BatchJobView) -> String {
+/*>>job_status_label*/ pub fn status(lang: Lang, job: &BatchJobView) -> String {
     let text = match job.status {
         BatchStatus::Expected => Text::JobExpected,
         BatchStatus::Waiting => Text::JobWaits,
@@ -127,6 +126,7 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
 fn tenant_rows(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let holdings = model.world.tenant_holdings();
+    // Entry 0 holds the resources of the tasks that have no tenant.
     let named_tenants = holdings.len().saturating_sub(1);
     let total = [0, 1, 2].map(|resource| model.capacity(resource).max(EPSILON));
     let row = |(index, (name, held)): (usize, &(&str, [f64; 3]))| {

@@ -181,8 +181,7 @@ impl Bin<'_> {
         svg.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], style);
     }
 
-    /// Draws the node's name and, below it, the node's utilisation and any distinguishing health,
-    /// speed or price.
+    /// Draws the node's name and, below it, its utilisation and one detail: its fault, else its speed if the nodes' speeds differ, else its price if the scenario sets prices.
     fn draw_name(&self, svg: &mut SvgBuilder, area: Area) {
         let lang = self.model.lang;
         let node = self.node;

@@ -96,8 +96,7 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
         .fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
 }
 
-/// Returns a caption if tasks can never finish. `World::progress` scans all tasks, so it is called
-/// only when the run is over or may be deadlocked.
+/// Returns a caption if gangs are deadlocked, or if the run ended with stuck tasks. `World::progress` scans all tasks, so it is called only when the run is over or may be deadlocked.
 fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
@@ -209,7 +208,7 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
     })
 }
 
-fn preemption(model: &Model) -> Option<StageCaption> {
+/*>>preemption_caption*/ fn preemption(model: &Model) -> Option<StageCaption> {
     let frame = model.frame;
     let lang = model.lang;
     let trace = model.frame.trace();
@@ -237,7 +236,7 @@ fn preemption(model: &Model) -> Option<StageCaption> {
     })
 }
 
-fn reservation(model: &Model) -> Option<String> {
+/*>>describe_reservation*/ fn reservation(model: &Model) -> Option<String> {
     let lang = model.lang;
     let first = model.reservations().into_iter().next()?;
     let name = truncate_name(&first.name);
@@ -253,8 +252,8 @@ fn reservation(model: &Model) -> Option<String> {
             let backfilled_name = model
                 .world
                 .job_task(task.id)
-                .map(|task| task.indices()[0])
-                .map_or_else(|| task.name.clone(), |job| model.job_name(job));
+                .map(|task| task.indices())
+                .map_or_else(|| task.name.clone(), |[job, ..]| model.job_name(job));
             lang.fill(Text::PackingBackfilled, &[&truncate_name(&backfilled_name), &name, &start])
         }
         None => lang.fill(
@@ -264,7 +263,7 @@ fn reservation(model: &Model) -> Option<String> {
     })
 }
 
-fn shares(model: &Model) -> Option<String> {
+/*>>describe_shares*/ fn shares(model: &Model) -> Option<String> {
     if !model.is_multi_tenant() || model.frame.view.tally.running == 0 {
         return None;
     }
@@ -282,7 +281,7 @@ fn shares(model: &Model) -> Option<String> {
 
 /// Describes a team that is waiting while below its guaranteed share, or else the most deeply
 /// nested team that is above its guaranteed share.
-fn guarantee(model: &Model) -> Option<String> {
+/*>>describe_guarantee*/ fn guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
     let specs = &model.session.scenario().batch.as_ref()?.jobs;
     let waits = |queue: &BatchQueueView| {
@@ -307,7 +306,7 @@ fn guarantee(model: &Model) -> Option<String> {
     ))
 }
 
-fn blocked_task(model: &Model) -> Option<String> {
+/*>>describe_blocked_task*/ fn blocked_task(model: &Model) -> Option<String> {
     let lang = model.lang;
     let task = model.blocked_task()?;
     let mut needs = format_processors(lang, task.demand[CPU]);
@@ -318,7 +317,7 @@ fn blocked_task(model: &Model) -> Option<String> {
     Some(lang.fill(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
 }
 
-fn placement(model: &Model) -> String {
+/*>>describe_placement*/ fn placement(model: &Model) -> String {
     let Some((node, task)) = model.running().max_by_key(|(_, task)| (task.since, task.id)) else {
         return model.lang.fill(Text::PackingIdle, &[&format_trimmed(model.capacity(CPU), 1)]);
     };

@@ -30,7 +30,7 @@ pub enum Topic {
     /// Gangs whose members are admitted all at once or not at all.
     Gangs,
     /// Gangs that acquire and hold capacity one member at a time.
-    Holding,
+    /*>>GangHoldAndWait*/ Holding,
 }
 
 pub struct Model<'a> {
@@ -94,7 +94,7 @@ impl<'a> Model<'a> {
         if node.health == Health::Crashed { [0.0; 3] } else { self.free[node.id.index()] }
     }
 
-    pub fn capacity(&self, resource: usize) -> f64 {
+    /*>>total_capacity*/ pub fn capacity(&self, resource: usize) -> f64 {
         self.nodes.iter().map(|node| node.capacity[resource]).sum()
     }
 
@@ -118,10 +118,9 @@ impl<'a> Model<'a> {
 
     /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else
     /// of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
-    pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
+    /*>>task_colour*/ pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
-        match self.world.job_task(task).map(|task| task.indices()[0]) {
-            Some(job) => job_colour(job),
+        match self.world.job_task(task).map(|task| task.indices()) { Some([job, ..]) => job_colour(job),
             None if !self.jobs().is_empty() => Colour::Strong,
             None => tenant().map_or(Colour::class(class.0), |(_, tenant)| tenant_colour(tenant)),
         }
@@ -133,8 +132,7 @@ impl<'a> Model<'a> {
         (!self.nodes.iter().any(|node| fits(first.demand, self.free(node)))).then_some(first)
     }
 
-    /// Returns the reservations, earliest first. Teams' reservations are omitted, because that
-    /// picture focuses on their guarantees.
+    /// Returns the reservations of single tasks, earliest first, followed by those of gangs. Gangs' reservations are included only if [`Self::prefers_schedule`] is true.
     pub fn reservations(&self) -> Vec<Reservation<'a>> {
         let waiting = || self.frame.view.central.tasks.iter();
         let task_reservation = |(id, start)| {
@@ -144,7 +142,7 @@ impl<'a> Model<'a> {
         let gang_reservation = |gang: &GangView| {
             let start = gang.reservation().filter(|_| self.prefers_schedule())?;
             let task = waiting().find(|task| {
-                self.world.job_task(task.id).map(|task| task.indices()[0]) == Some(gang.job())
+                self.world.job_task(task.id).map(|task| task.indices()).is_some_and(|[job, ..]| job == gang.job())
             })?;
             let processors = gang.members() as f64 * gang.demand()[CPU];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
@@ -157,7 +155,7 @@ impl<'a> Model<'a> {
             .collect()
     }
 
-    pub fn running(&self) -> impl Iterator<Item = (&'a WorkerView, &'a TaskView)> {
+    /*>>running_tasks*/ pub fn running(&self) -> impl Iterator<Item = (&'a WorkerView, &'a TaskView)> {
         self.nodes.iter().flat_map(|node| node.running.iter().map(move |task| (*node, task)))
     }
 }
@@ -166,6 +164,7 @@ pub fn job_colour(job: usize) -> Colour {
     Colour::class(job as u16)
 }
 
+/// Returns a tenant's colour. Index 0 means "no tenant" and gets a neutral colour.
 pub fn tenant_colour(tenant: usize) -> Colour {
     tenant.checked_sub(1).map_or(Colour::Strong, |index| Colour::class(index as u16))
 }
@@ -189,8 +188,7 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
     }
 }
 
-/// Returns whether any task requests memory. This reads the scenario, not the current tasks, so
-/// that bins keep their shape during a run.
+/// Returns whether any task requests memory, checking only the first listed tasks of each source. This reads the scenario, not the current tasks, so that bins keep their shape during a run.
 fn asks_for_memory(scenario: &Scenario) -> bool {
     let listed = scenario
         .workload

@@ -38,6 +38,7 @@ pub struct Bar {
     was_preempted: bool,
 }
 
+/// Returns whether there are workers, and few enough for each to get a legible row.
 pub fn is_readable(model: &Model) -> bool {
     (1..=12).contains(&model.frame.view.workers.len())
 }
@@ -106,7 +107,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
 }
 
-/// Returns the laid-out bars in order of start time.
+/// Returns the laid-out bars: those of past and running tasks in order of start time, followed by the reservations.
 pub fn bars(model: &Model) -> Vec<Bar> {
     let view = &model.frame.view;
     let mut offsets = vec![0.0];
@@ -320,11 +321,11 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let (area, colour) =
         if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
     if area.width >= 24.0 && area.height >= 11.0 {
-        let kind = TextStyle::new(
+        let style = TextStyle::new(
             if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 },
             colour,
         )
         .bold();
-        centred_label(svg, area, kind, &[&model.world.task_name(bar.task)]);
+        centred_label(svg, area, style, &[&model.world.task_name(bar.task)]);
     }
 }

@@ -1,5 +1,4 @@
-//! Draws the verdict (whether a value is chosen) and the "ladder": a list with one row for each
-//! Paxos ballot, the latest on top.
+//! Draws the verdict (whether a value is chosen) and a list with one row for each Paxos ballot, the latest on top.
 
 use super::captions;
 use super::decree::{Attempt, Decree};

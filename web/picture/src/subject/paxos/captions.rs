@@ -1,6 +1,6 @@
 //! The caption, the labels and the text description of the Paxos picture.
 
-use super::decree::{Attempt, BallotEvent, Decree, LastEvent, Value};
+use super::decree::{ACCEPT_PHASE, PREPARE_PHASE, Attempt, BallotEvent, Decree, LastEvent, Value};
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_duration;
 use crate::text::{Lang, Text, unfinished_sentence};
@@ -92,10 +92,10 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
 fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     if let Some((first, second)) = decree.chosen().zip(decree.conflicting_choice()) {
-        let [first, second] = [first, second]
+        let [[first_value, first_ballot], [second_value, second_ballot]] = [first, second]
             .map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
         return Some(
-            lang.fill(Text::PaxosCaptionTwo, &[&first[0], &first[1], &second[0], &second[1]]),
+            lang.fill(Text::PaxosCaptionTwo, &[&first_value, &first_ballot, &second_value, &second_ballot]),
         );
     }
     let name = frame.replica_name(frame.view.broken?.replica);
@@ -113,10 +113,10 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         )
     };
     Some(match decree.last_event? {
-        LastEvent::Prepared(index) => lang.fill(
-            Text::PaxosCaptionPrepared,
-            &[&attempt_details(index).1, &attempt_details(index).2],
-        ),
+        LastEvent::Prepared(index) => {
+let (_, proposer, ballot, _) = attempt_details(index);
+lang.fill(Text::PaxosCaptionPrepared, &[&proposer, &ballot])
+}
         LastEvent::Proposed(index) => {
             let (attempt, proposer, ballot, value) = attempt_details(index);
             let text = if attempt.adopted.is_some() {
@@ -129,14 +129,15 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
                 &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()],
             )
         }
-        LastEvent::Refused(index, node, promised) => lang.fill(
-            Text::PaxosCaptionRefused,
-            &[&frame.replica_name(node), &attempt_details(index).2, &promised.to_string()],
-        ),
+        LastEvent::Refused(index, node, promised) => {
+let acceptor = frame.replica_name(node);
+let (_, _, ballot, _) = attempt_details(index);
+lang.fill(Text::PaxosCaptionRefused, &[&acceptor, &ballot, &promised.to_string()])
+}
         LastEvent::Chosen(index) => {
             let (attempt, _, ballot, value) = attempt_details(index);
             let acceptors =
-                vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
+                vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[ACCEPT_PHASE]));
             lang.fill(Text::PaxosCaptionChosen, &[&value, &acceptors, &ballot])
         }
         LastEvent::Learned(node) => {
@@ -202,18 +203,18 @@ pub fn proposal_label(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot
 
 /// Returns a short description of a ballot's outcome so far.
 pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
-    let subject = if attempt.phase == 0 {
+    let subject = if attempt.phase == PREPARE_PHASE {
         frame.replica_name(attempt.proposer)
     } else {
         value_label(frame, lang, attempt.value)
     };
-    let counts = [attempt.agreed[1].len(), decree.majority].map(|count| count.to_string());
+    let [accepted, needed] = [attempt.agreed[ACCEPT_PHASE].len(), decree.majority].map(|count| count.to_string());
     match attempt.outbid_by {
         _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&subject]),
         Some(higher) => lang.fill(Text::PaxosRungOutbid, &[&subject, &higher.to_string()]),
         None if attempt.is_late => lang.translate(Text::PaxosRungLate).to_owned(),
-        None if attempt.phase == 0 => lang.fill(Text::PaxosRungAsks, &[&subject]),
-        None => lang.fill(Text::PaxosRungProposes, &[&subject, &counts[0], &counts[1]]),
+        None if attempt.phase == PREPARE_PHASE => lang.fill(Text::PaxosRungAsks, &[&subject]),
+        None => lang.fill(Text::PaxosRungProposes, &[&subject, &accepted, &needed]),
     }
 }
 

@@ -17,10 +17,14 @@ use switchyard::view::ControlView;
 const EVENT_WINDOW: usize = 12_000;
 /// The number of chosen values at which reading the trace backwards stops.
 const CHOSEN_VALUES_MAX: usize = 4;
+/// The index of phase 1, in which acceptors promise a ballot.
+pub const PREPARE_PHASE: usize = 0;
+/// The index of phase 2, in which acceptors accept a value.
+pub const ACCEPT_PHASE: usize = 1;
 
 /// A proposed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Value {
+/*>>ProposedValue*/ pub enum Value {
     /// A proposal that the given node gets the lock.
     Lock(ReplicaId),
     /// Commands proposed by the given lock holder.
@@ -29,10 +33,9 @@ pub enum Value {
     Unknown,
 }
 
-/// The progress of one ballot. The arrays are indexed by phase: 0 for promises and 1 for
-/// acceptances.
+/// The progress of one ballot. The arrays are indexed by [`PREPARE_PHASE`] and [`ACCEPT_PHASE`].
 #[derive(Clone, Copy, Debug)]
-pub struct Attempt {
+/*>>BallotAttempt*/ pub struct Attempt {
     pub seq: Seq,
     pub at: Time,
     pub ballot: Ballot,
@@ -79,7 +82,7 @@ pub enum LastEvent {
 
 /// The ballots of the last few decrees.
 #[derive(Default)]
-pub struct Decree {
+/*>>DecreeHistory*/ pub struct Decree {
     /// The ballots in the order in which they were started.
     pub attempts: Vec<Attempt>,
     pub last_event: Option<LastEvent>,
@@ -148,23 +151,23 @@ impl Decree {
 
     pub fn value_of(&self, ballot: Ballot) -> Value {
         let proposal =
-            self.ballots().rfind(|attempt| attempt.ballot == ballot && attempt.phase == 1);
+            self.ballots().rfind(|attempt| attempt.ballot == ballot && attempt.phase == ACCEPT_PHASE);
         proposal.map_or(Value::Unknown, |attempt| attempt.value)
     }
 
     /// Returns the ballots that `node` has promised and accepted, in that order. They come from its
     /// durable state if it is working on the latest decree, and from the trace otherwise.
     pub fn acceptor_ballots(&self, node: &ControlView) -> [Option<Ballot>; 2] {
-        [0, 1].map(|phase| match &node.details {
+        [PREPARE_PHASE, ACCEPT_PHASE].map(|phase| match &node.details {
             Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
-                parse_ballot(&details.durable.get(phase)?.1)
+                let (_, stored) = details.durable.get(phase)?;
+parse_ballot(stored)
             }
             _ => self.highest_agreed_ballot(node.id, phase, self.latest),
         })
     }
 
-    /// Returns the highest ballot of `decree` that `node` has agreed to in `phase` or a later
-    /// phase.
+    /// Returns the highest of the last eight ballots of `decree` that `node` has agreed to in `phase` or a later phase.
     fn highest_agreed_ballot(
         &self,
         node: ReplicaId,
@@ -173,7 +176,7 @@ impl Decree {
     ) -> Option<Ballot> {
         let agreed = |attempt: &&Attempt| {
             attempt.decree == decree
-                && attempt.agreed[phase].union(attempt.agreed[1]).contains(node)
+                && attempt.agreed[phase].union(attempt.agreed[ACCEPT_PHASE]).contains(node)
         };
         self.attempts.iter().rev().filter(agreed).take(8).map(|attempt| attempt.ballot).max()
     }
@@ -211,7 +214,7 @@ impl Decree {
         );
     }
 
-    fn on_reason(
+    /*>>on_protocol_note*/ fn on_reason(
         &mut self,
         event: &Event,
         node: ReplicaId,
@@ -221,7 +224,7 @@ impl Decree {
         match paxos_reason(event)? {
             Why::Prepared { ballot } => return Some(self.start(event, node, ballot, lock_index)),
             Why::Learned { from, .. } => self.learn(node, self.first_unlearned[from.index()]),
-            Why::Promised { .. } => self.agree(cause?.attempt, 0, node, event.at),
+            Why::Promised { .. } => self.agree(cause?.attempt, PREPARE_PHASE, node, event.at),
             Why::Adopted { ballot } => {
                 let value = self.value_of(ballot);
                 let attempt = &mut self.attempts[cause?.attempt];
@@ -234,7 +237,7 @@ impl Decree {
                     self.chosen().is_some_and(|attempt| attempt.chosen_at == Some(event.at));
                 let attempt = &mut self.attempts[ballot_event.attempt];
                 // A proposer refuses its own ballot only in phase 2, before it sends `Accept`.
-                let phase = if node == attempt.proposer { 1 } else { ballot_event.phase };
+                let phase = if node == attempt.proposer { ACCEPT_PHASE } else { ballot_event.phase };
                 attempt.refused[phase] = attempt.refused[phase].with(node);
                 attempt.outbid_by.get_or_insert(promised);
                 if attempt.decree == self.latest && !was_just_chosen {
@@ -245,10 +248,10 @@ impl Decree {
             }
             Why::Chosen { acceptors, .. } => {
                 let attempt_index = cause?.attempt;
-                self.attempts[attempt_index].phase = 1;
+                self.attempts[attempt_index].phase = ACCEPT_PHASE;
                 acceptors
                     .iter()
-                    .for_each(|acceptor| self.agree(attempt_index, 1, acceptor, event.at));
+                    .for_each(|acceptor| self.agree(attempt_index, ACCEPT_PHASE, acceptor, event.at));
                 self.learn(node, self.attempts[attempt_index].decree + 1);
             }
             _ => {}
@@ -256,7 +259,7 @@ impl Decree {
         cause
     }
 
-    fn start(
+    /*>>start_ballot*/ fn start(
         &mut self,
         event: &Event,
         proposer: ReplicaId,
@@ -279,7 +282,7 @@ impl Decree {
             proposer,
             value: if index.is_some() { Value::Lock(proposer) } else { Value::Commands(proposer) },
             adopted: None,
-            phase: 0,
+            phase: PREPARE_PHASE,
             agreed: empty,
             refused: empty,
             outbid_by: None,
@@ -292,7 +295,7 @@ impl Decree {
             self.latest = decree;
             self.last_event = Some(LastEvent::Prepared(attempt_index));
         }
-        BallotEvent { seq: event.seq, attempt: attempt_index, phase: 0, reported_ballot: None }
+        BallotEvent { seq: event.seq, attempt: attempt_index, phase: PREPARE_PHASE, reported_ballot: None }
     }
 
     fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
@@ -311,11 +314,11 @@ impl Decree {
         let mut reported_ballot = None;
         match name {
             "Promise" => {
-                reported_ballot = self.highest_agreed_ballot(node, 1, attempt.decree);
-                self.agree(attempt_index, 0, node, event.at);
+                reported_ballot = self.highest_agreed_ballot(node, ACCEPT_PHASE, attempt.decree);
+                self.agree(attempt_index, PREPARE_PHASE, node, event.at);
             }
             "Accept" => self.propose(attempt_index, event.at),
-            "Accepted" => self.agree(attempt_index, 1, node, event.at),
+            "Accepted" => self.agree(attempt_index, ACCEPT_PHASE, node, event.at),
             "Nack" => reported_ballot = cause?.reported_ballot,
             "Values" => self.attempts[attempt_index].is_late = true,
             _ => {}
@@ -330,23 +333,23 @@ impl Decree {
 
     /// Records the start of phase 2. The proposer's own acceptor replies without a message.
     fn propose(&mut self, attempt_index: usize, at: Time) {
-        let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[attempt_index]
+        let Attempt { proposer, phase: PREPARE_PHASE, refused, decree, .. } = self.attempts[attempt_index]
         else {
             return;
         };
-        self.attempts[attempt_index].phase = 1;
+        self.attempts[attempt_index].phase = ACCEPT_PHASE;
         if decree == self.latest {
             self.last_event = Some(LastEvent::Proposed(attempt_index));
         }
-        if !refused[1].contains(proposer) {
-            self.agree(attempt_index, 1, proposer, at);
+        if !refused[ACCEPT_PHASE].contains(proposer) {
+            self.agree(attempt_index, ACCEPT_PHASE, proposer, at);
         }
     }
 
     fn agree(&mut self, attempt_index: usize, phase: usize, node: ReplicaId, at: Time) {
         let attempt = &mut self.attempts[attempt_index];
         attempt.agreed[phase] = attempt.agreed[phase].with(node);
-        if attempt.agreed[1].len() >= self.majority && attempt.chosen_at.is_none() {
+        if attempt.agreed[ACCEPT_PHASE].len() >= self.majority && attempt.chosen_at.is_none() {
             attempt.chosen_at = Some(at);
             if attempt.decree == self.latest {
                 self.last_event = Some(LastEvent::Chosen(attempt_index));

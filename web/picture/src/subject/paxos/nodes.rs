@@ -2,7 +2,7 @@
 //! ballot and phase.
 
 use super::captions;
-use super::decree::{Attempt, Decree};
+use super::decree::{PREPARE_PHASE, Attempt, Decree};
 use crate::numbers::format_duration;
 use crate::parts::{
     centred_label, heading_style, label, name_style, pending_style, small_style, text_width,
@@ -16,20 +16,20 @@ use switchyard::view::{ControlView, Health};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The names of an acceptor's fields.
-pub const FIELDS: [Text; 2] = [Text::PaxosPromised, Text::PaxosAccepted];
+/*>>ACCEPTOR_FIELD_LABELS*/ pub const FIELDS: [Text; 2] = [Text::PaxosPromised, Text::PaxosAccepted];
 
 /// Returns the colour of a proposer and of its ballots.
-pub fn colour(proposer: ReplicaId) -> Colour {
+/*>>proposer_colour*/ pub fn colour(proposer: ReplicaId) -> Colour {
     Colour::term(u64::from(proposer.0) + 1)
 }
 
 /// Returns whether `card` is so short that its fields go next to the name instead of below it.
-pub fn is_flat(card: Area) -> bool {
+/*>>has_inline_fields*/ pub fn is_flat(card: Area) -> bool {
     card.height < 68.0
 }
 
 /// Returns the areas of the "promised" and "accepted" fields of `card`.
-pub fn fields(card: Area) -> [Area; 2] {
+/*>>field_areas*/ pub fn fields(card: Area) -> [Area; 2] {
     if is_flat(card) {
         let (promised, accepted) = card
             .inset(5.0, (0.12 * card.height).floor())
@@ -94,7 +94,7 @@ pub fn draw_acceptor(
                 Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }),
             );
             let short = ballot.to_string();
-            let long = if phase == 0 {
+            let long = if phase == PREPARE_PHASE {
                 short.clone()
             } else {
                 captions::proposal_label(canvas.frame, canvas.lang, decree, ballot)
@@ -119,7 +119,7 @@ pub fn draw_acceptor(
     );
 }
 
-/// Draws an acceptor's name and, if there is space, whether it is down or has learned the value.
+/// Draws an acceptor's name and, if there is space, whether it is down, is paused or has learned the value.
 fn draw_title(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -163,7 +163,7 @@ fn draw_title(
 }
 
 /// Returns the centre and radius of the disc that shows a proposer's ballot.
-pub fn disc(area: Area) -> ((f64, f64), f64) {
+/*>>ballot_disc*/ pub fn disc(area: Area) -> ((f64, f64), f64) {
     match area.height {
         ..=60.0 => ((area.x + 21.0, area.middle().1), 18.0),
         _ => (area.middle(), ((area.height - 130.0) / 2.0).min(0.33 * area.width).max(20.0)),
@@ -252,7 +252,7 @@ pub fn draw_proposer(
 
 /// Returns labels for a proposer's phase, its progress towards a majority, and the time until its
 /// next ballot.
-fn progress(
+/*>>progress_labels*/ fn progress(
     canvas: &Canvas,
     decree: &Decree,
     attempt: &Attempt,
@@ -268,16 +268,17 @@ fn progress(
     } else {
         attempt.agreed[attempt.phase]
     };
-    let counts =
+    let [received, needed] =
         [agreed.len().min(decree.majority), decree.majority].map(|count| count.to_string());
     let quorum_status = match attempt.outbid_by {
         Some(higher) => canvas.fill(Text::PaxosOutbid, &[&higher.to_string()]),
         None => canvas.fill(
             [Text::PaxosPromises, Text::PaxosAcceptances][attempt.phase],
-            &[&counts[0], &counts[1]],
+            &[&received, &needed],
         ),
     };
     let retry = node.election.map(|timer| {
+        // Round up to whole milliseconds.
         let mut remaining = timer.due.since(canvas.frame.view.now);
         remaining.0 = remaining.0.div_ceil(1_000) * 1_000;
         canvas.fill(Text::PaxosRetries, &[&format_duration(remaining)])

@@ -274,16 +274,16 @@ impl Label {
         .bold();
         let max_width =
             if lane.width > lane.height && !is_large { lane.width / 3.0 } else { lane.width };
-        let text = self.texts[..2]
-            .iter()
+        let [long_text, short_text, note] = &self.texts;
+let text = [long_text, short_text].into_iter()
             .find(|text| text_width(style, text) + 12.0 <= max_width)
-            .unwrap_or(&self.texts[1]);
-        let note = Some(&self.texts[2]).filter(|note| {
+            .unwrap_or(short_text);
+        let note = Some(note).filter(|note| {
             is_large && !note.is_empty() && text_width(small_style(), note) < lane.width
         });
         let width = text_width(style, text) + 12.0;
         let height = style.size + if is_large { 12.0 } else { 7.0 };
-        let total_size = (
+        let (total_width, total_height) = (
             note.map_or(width, |note| width.max(text_width(small_style(), note))),
             height + note.map_or(0.0, |_| 17.0),
         );
@@ -292,16 +292,16 @@ impl Label {
         };
         let candidate_area = |shift: f64| {
             let (x, y) = point_at(0.25 + 0.5 * self.progress + shift);
-            let x = (x - total_size.0 / 2.0).min(lane.right() - total_size.0).max(lane.x);
+            let x = (x - total_width / 2.0).min(lane.right() - total_width).max(lane.x);
             Area::new(
                 x,
-                (y - height / 2.0).min(lane.bottom() - total_size.1).max(lane.y),
-                total_size.0,
-                total_size.1,
+                (y - height / 2.0).min(lane.bottom() - total_height).max(lane.y),
+                total_width,
+                total_height,
             )
         };
         let is_free = |area: &Area| {
-            total_size.0 <= lane.width && !occupied.iter().any(|other| other.overlaps(*area))
+            total_width <= lane.width && !occupied.iter().any(|other| other.overlaps(*area))
         };
         let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4]
             .map(candidate_area)

@@ -72,7 +72,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Returns the priority of an event for the caption. Higher values are preferred.
-fn rank(kind: &EventKind) -> u8 {
+/*>>caption_priority*/ fn rank(kind: &EventKind) -> u8 {
     match kind {
         EventKind::QueueBoosted => 7,
         EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. } => 6,
@@ -141,7 +141,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
     }
 }
 
-fn result(model: &Model) -> String {
+/*>>describe_run_metric*/ fn result(model: &Model) -> String {
     let run_metric = metric(model);
     model.lang.fill(Text::QueueFigure, &[run_metric.name, &run_metric.value])
 }

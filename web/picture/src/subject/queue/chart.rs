@@ -157,8 +157,7 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
     rest
 }
 
-/// Draws a footer if there is space: the queue length over time for a stream of tasks, or else the
-/// legend. Returns the area left for the rows.
+/// Draws a footer if there is space: the queue length over time for a stream of tasks without deadlines, or else the legend. Returns the area left for the rows.
 fn draw_footer(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -220,7 +219,7 @@ fn time_window(model: &Model, width: f64) -> (Time, Time) {
     (Time(to.saturating_sub(span)).max(recent.from).min(Time(to - 1)), Time(to))
 }
 
-/// Draws the Gantt chart of the processor, with time labels at the bars' boundaries if they fit.
+/// Draws the Gantt chart of the processor. For a short list of tasks, the time labels are at the bars' boundaries if they fit. Otherwise they are at round times.
 fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
     let strip = scale.area;
     let recent = &model.recent_bars;

@@ -114,6 +114,7 @@ fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             format_trimmed(rate, 9),
         )
     };
+    // From a load of 0.8, these factors give loads of 0.4, 0.6, 0.9, 0.95 and 1.1.
     let presets = [0.5, 0.75, 1.125, 1.1875, 1.375].map(|factor| factor * rate);
     let knob = Knob::numeric(lang.translate(Text::QueueKnobRate), rate, &presets, choice);
     (scenario.policies.queue.key() == "fcfs" && rate >= 1e-3).then_some(knob)

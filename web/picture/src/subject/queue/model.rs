@@ -13,14 +13,14 @@ use switchyard::trace::Candidate;
 use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
-pub const NODE: NodeId = NodeId(0);
+/*>>DRAWN_NODE*/ pub const NODE: NodeId = NodeId(0);
 /// The maximum number of tasks that each get a row and a colour. Larger workloads get them per
 /// class.
 const FEW_TASKS_MAX: usize = 12;
 /// The number of most recent tasks whose details are loaded.
 const RECENT_TASKS_MAX: u64 = 150;
 
-pub struct Entry<'a> {
+/*>>KeyedTask*/ pub struct Entry<'a> {
     pub task: &'a TaskView,
     pub key: i64,
 }
@@ -51,7 +51,7 @@ pub struct Model<'a> {
 pub struct ListedTasks {
     pub count: usize,
     pub work: Duration,
-    /// A lower bound on the time at which all the tasks are complete.
+    /// An estimate of the time at which all the tasks are complete. It ignores I/O and assumes that work is divided evenly among the processors.
     pub end: Time,
 }
 
@@ -173,7 +173,7 @@ impl<'a> Model<'a> {
         self.waiting.iter().find(|entry| entry.task.id == task)
     }
 
-    pub fn detail(&self, task: TaskId) -> Option<&TaskDetail> {
+    /*>>task_detail*/ pub fn detail(&self, task: TaskId) -> Option<&TaskDetail> {
         self.tasks
             .binary_search_by_key(&task, |detail| detail.task.id)
             .ok()

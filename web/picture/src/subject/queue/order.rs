@@ -96,7 +96,7 @@ impl QueueOrder {
 }
 
 /// Returns the value of the policy parameter `name`.
-pub fn param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
+/*>>policy_param*/ pub fn param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
     policy.params.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 

@@ -53,6 +53,7 @@ pub fn height(canvas: &Canvas, model: &Model) -> f64 {
     preferred.min(share * canvas.area.height)
 }
 
+/// Draws the lanes of the queue, the CPU and the arrows between them.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let is_large = !canvas.is_short() && !canvas.is_narrow();
     let is_cpu_below = !canvas.is_short() && canvas.is_narrow();
@@ -252,7 +253,7 @@ fn block_widths(
         text_width(small_style(), &model.order.key_label(canvas.lang, sample)) + 8.0
     };
     let done = &canvas.frame.view.metrics.all;
-    let per_second = match model.listed {
+    let pixels_per_second = match model.listed {
         Some(listed) => 1.4 * max_width / listed.work.as_secs_f64().max(1e-6),
         None => {
             min_width
@@ -265,7 +266,7 @@ fn block_widths(
     };
     let widest = if model.listed.is_some() { max_width } else { 3.0 * min_width };
     let full =
-        |entry: &&Entry| (per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width);
+        |entry: &&Entry| (pixels_per_second * entry.task.work.as_secs_f64()).min(widest).max(min_width);
     let mut widths: Vec<f64> = lane.entries.iter().take(max_full).map(full).collect();
     let sum: f64 = widths.iter().sum();
     let spare = max_width - min_width * widths.len() as f64;

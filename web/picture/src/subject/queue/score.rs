@@ -29,7 +29,7 @@ pub struct Row<'a> {
     pub text: String,
     pub value: f64,
     /// The reference to compare `value` with: the weighted fair share or the predicted run time.
-    pub mark: Option<f64>,
+    /*>>reference*/ pub mark: Option<f64>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -55,7 +55,7 @@ fn focus(model: &Model) -> Focus {
     }
 }
 
-pub fn metric(model: &Model) -> Metric {
+/*>>run_metric*/ pub fn metric(model: &Model) -> Metric {
     let view = &model.frame.view;
     let lang = model.lang;
     let metrics = &view.metrics;
@@ -119,7 +119,7 @@ pub fn metric(model: &Model) -> Metric {
 }
 
 /// Returns the title of the rows' metric and the rows of the chart.
-pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
+/*>>metric_rows*/ pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     let focus = focus(model);
     let classes = &model.frame.view.classes;
     let name = match focus {

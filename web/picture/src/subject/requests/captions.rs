@@ -69,7 +69,7 @@ impl CaptionContext<'_> {
         )
     }
 
-    fn result(&self) -> StageCaption {
+    /*>>result_caption*/ fn result(&self) -> StageCaption {
         let metrics = self.metrics;
         let sentence = self
             .fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
@@ -84,10 +84,10 @@ impl CaptionContext<'_> {
         ];
         let mut explanation = self.fill(Text::RequestsCosts, &costs);
         if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {
-            explanation = self.fill(
-                Text::RequestsMostly,
+            let [reason_label, _] = failure_texts(most_frequent.reason);
+explanation = self.fill(Text::RequestsMostly,
                 &[
-                    &self.lang.translate(failure_texts(most_frequent.reason)[0]),
+                    &self.lang.translate(reason_label),
                     &most_frequent.requests,
                     &explanation,
                 ],
@@ -100,7 +100,7 @@ impl CaptionContext<'_> {
         }
     }
 
-    fn alarm(&self) -> Option<StageCaption> {
+    /*>>alarm_caption*/ fn alarm(&self) -> Option<StageCaption> {
         let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
         let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
         let sentence = self.fill(
@@ -113,7 +113,7 @@ impl CaptionContext<'_> {
         })
     }
 
-    fn breaker(&self) -> Option<StageCaption> {
+    /*>>breaker_caption*/ fn breaker(&self) -> Option<StageCaption> {
         let layers = self.model.layers.iter();
         let mut readings = layers.flat_map(|layer| {
             layer.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (layer, reading))
@@ -137,7 +137,7 @@ impl CaptionContext<'_> {
         })
     }
 
-    fn amplification(&self) -> Option<StageCaption> {
+    /*>>amplification_caption*/ fn amplification(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
         let values: [&dyn ToString; 3] = [
             &format_per_second(self.layer.requested),
@@ -153,7 +153,7 @@ impl CaptionContext<'_> {
 
     /// Returns a caption about attempts refused by guards or admission control, or dropped by an
     /// admission rule or a deadline.
-    fn refusal(&self) -> Option<StageCaption> {
+    /*>>refusal_caption*/ fn refusal(&self) -> Option<StageCaption> {
         let loss_points = self.model.layers.iter().flat_map(|layer| {
             [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (layer, loss_point))
         });
@@ -171,6 +171,7 @@ impl CaptionContext<'_> {
         let offered = layer.sent()
             + if loss_point == LOST_AT_GUARD { layer.lost[LOST_AT_GUARD].sum() } else { 0.0 };
         let [lost, offered] = [layer.lost[loss_point].sum(), offered].map(format_per_second);
+        // The gauge of a loss point is at `loss_point + 1`, because the retry gauge comes first.
         let sentence = match loss_point {
             LOST_AT_GUARD if reason == Failure::BreakerOpen && layer.clients == 1 => self
                 .fill(Text::RequestsCaptionClosed, &[&lost, &format_duration(self.model.window)]),
@@ -185,9 +186,8 @@ impl CaptionContext<'_> {
                 &[&truncate_name(&layer.gauges[loss_point + 1].title), &lost, &offered],
             ),
         };
-        let explanation = self.fill(
-            Text::RequestsCaptionWhy,
-            &[&self.lang.translate(failure_texts(reason)[1]), &self.goodput()],
+        let [_, reason_explanation] = failure_texts(reason);
+let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(reason_explanation), &self.goodput()],
         );
         Some(StageCaption {
             text: sentence,
@@ -196,7 +196,7 @@ impl CaptionContext<'_> {
     }
 
     /// Returns the name by which captions refer to a layer's workers.
-    fn server(&self, layer: &Layer) -> String {
+    /*>>server_name*/ fn server(&self, layer: &Layer) -> String {
         if self.model.layers.len() > 1 {
             layer.name.clone()
         } else {
@@ -204,7 +204,7 @@ impl CaptionContext<'_> {
         }
     }
 
-    fn fault(&self) -> Option<StageCaption> {
+    /*>>fault_caption*/ fn fault(&self) -> Option<StageCaption> {
         let (worker, state) = self
             .frame
             .view
@@ -223,7 +223,7 @@ impl CaptionContext<'_> {
     }
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
-    fn wasted_work(&self) -> Option<StageCaption> {
+    /*>>wasted_work_caption*/ fn wasted_work(&self) -> Option<StageCaption> {
         let layer =
             self.model.layers.iter().rfind(|layer| {
                 layer.abandoned() > 0 && layer.wasted > 0.0 && layer.hedge.is_none()
@@ -254,7 +254,7 @@ impl CaptionContext<'_> {
         })
     }
 
-    fn retries(&self) -> Option<StageCaption> {
+    /*>>retry_caption*/ fn retries(&self) -> Option<StageCaption> {
         let layer = self.layer;
         let rate = format_per_second(self.layer.retried);
         let sentence = match (layer.hedge, layer.backing_off) {
@@ -270,7 +270,7 @@ impl CaptionContext<'_> {
         Some(StageCaption { text: sentence, detail: self.goodput() })
     }
 
-    fn rates(&self) -> StageCaption {
+    /*>>rates_caption*/ fn rates(&self) -> StageCaption {
         let layer = self.layer;
         let metrics = self.metrics;
         let sentence = if metrics.requests == 0 {
@@ -280,12 +280,10 @@ impl CaptionContext<'_> {
         } else {
             self.goodput()
         };
-        let detail = match layer.failed.most_frequent() {
-            Some(reason) => self.fill(
+        let detail = match layer.failed.most_frequent().map(failure_texts) { Some([_, reason_explanation]) => self.fill(
                 Text::RequestsCaptionFailing,
                 &[
-                    &format_per_second(layer.failed.sum()),
-                    &self.lang.translate(failure_texts(reason)[1]),
+                    &format_per_second(layer.failed.sum()), &self.lang.translate(reason_explanation),
                 ],
             ),
             None => {

@@ -137,9 +137,8 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
     }
 }
 
-/// Draws a reading's level as individual tokens or slots, or as a bar if the maximum is large or
-/// not an integer.
-pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
+/// Draws a reading's level as individual tokens or slots. Draws one bar instead if the level is continuous (a time or an average), the maximum is not an integer, or the cells would be too small.
+/*>>draw_meter*/ pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
     let [value, max] = reading.level;
     let is_continuous =
         reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;

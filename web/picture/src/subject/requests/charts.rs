@@ -74,7 +74,7 @@ fn steps(values: &[f32], bucket: Duration, min_step_micros: u64, factor: f64) ->
     let end = (means.len() as u64 * count).min(values.len() as u64);
     let mut points: Vec<_> =
         (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
-    points.extend(points.last().map(|last| (Time(end * bucket.0), last.1)));
+    points.extend(points.last().map(|(_, mean)| (Time(end * bucket.0), *mean)));
     points
 }
 
@@ -175,7 +175,7 @@ fn draw_latencies(
             }
         });
     let answers: Vec<_> = events.take(ANSWERS_MAX).collect();
-    let top = ticks::axis_max(answers.iter().map(|answer| answer.1).fold(0.01, f64::max));
+    let top = ticks::axis_max(answers.iter().map(|(_, latency, _)| *latency).fold(0.01, f64::max));
     let line =
         |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let retry_label = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };

@@ -18,7 +18,7 @@ pub struct Gauge {
     pub title: String,
     /// The family's name, shown if `title` does not fit.
     pub family: &'static str,
-    pub is_on: bool,
+    /*>>is_enabled*/ pub is_on: bool,
     /// One reading for each pair of a policy and a request source, up to `READINGS_MAX`.
     pub readings: Vec<Reading>,
 }
@@ -26,11 +26,11 @@ pub struct Gauge {
 pub struct Reading {
     pub text: String,
     /// The current value and its maximum.
-    pub level: [f64; 2],
-    /// Whether the level counts tokens (drawn round) rather than slots (drawn square).
+    /*>>value_and_max*/ pub level: [f64; 2],
+    /// Whether the value counts tokens (drawn round) rather than slots (drawn square).
     pub is_tokens: bool,
     /// The threshold at which the policy acts, if that is neither zero nor the maximum.
-    pub mark: Option<f64>,
+    /*>>threshold*/ pub mark: Option<f64>,
     pub circuit: Option<Circuit>,
     pub colour: Colour,
 }
@@ -58,8 +58,8 @@ impl Reading {
     }
 }
 
-/// Returns the gauges of the retry policy, the guards and admission control, in that order.
-pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
+/// Returns the gauges of the retry policy, the guards and admission control, in that order. The result is empty if the run has no resilience metrics.
+/*>>layer_gauges*/ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else {
         return Vec::new();
     };
@@ -143,9 +143,10 @@ fn guard_reading(
     if source.count() > 1 {
         reading.text = lang.fill(Text::RequestsOfFirstClient, &[&reading.text]);
     }
-    Some(Reading {
-        circuit,
-        mark: (policy.key() == "grpc_budget").then_some(level[1] / 2.0),
+    // gRPC stops retrying when half of its tokens are gone.
+let [_, max] = level;
+Some(Reading { circuit,
+        mark: (policy.key() == "grpc_budget").then_some(max / 2.0),
         ..reading
     })
 }

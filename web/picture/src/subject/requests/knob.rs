@@ -10,7 +10,7 @@ use switchyard::retry::{Retry, RetryPolicy};
 use switchyard::scenario::Scenario;
 
 /// The key, main parameter and preset values of each policy. Durations are in seconds.
-const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
+/*>>MAIN_PARAMS*/ const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
     ("finagle_budget", "share", &[0.0, 0.2, 0.5, 1.0]),
     ("grpc_budget", "tokens", &[2.0, 10.0, 50.0, 500.0]),
     ("envoy_budget", "percent", &[0.0, 20.0, 50.0, 100.0]),
@@ -31,6 +31,7 @@ const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
     ("exponential", "attempts", &[1.0, 2.0, 4.0, 6.0, 8.0]),
     ("fixed", "attempts", &[1.0, 2.0, 3.0, 4.0]),
 ];
+/// The backoff policies that the jitter knob offers. The first has no jitter.
 const JITTERS: [&str; 4] = ["exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"];
 
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
@@ -59,8 +60,8 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .or_else(|| Some(attempts_knob(lang)))
 }
 
-fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
-    let (_, key, presets) = KEY_PARAMS.iter().find(|entry| entry.0 == policy.key())?;
+/*>>main_param_knob*/ fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
+    let (_, key, presets) = KEY_PARAMS.iter().find(|(policy_key, ..)| *policy_key == policy.key())?;
     parameter_knob(lang, path, policy, key, presets)
 }
 
@@ -144,6 +145,7 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
         (Text::RequestsNewestFirst, "policies.queue", "lifo"),
     ]
     .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
+    // Choice 4 is LIFO. If it is in force, choices 1 to 3 must also switch the queue back to FCFS.
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
         choices[1..4].iter_mut().for_each(|choice| {

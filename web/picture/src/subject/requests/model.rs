@@ -68,8 +68,7 @@ pub struct Layer {
     /// The highest attempt number sent within the window.
     pub highest_attempt: u32,
     pub backing_off: usize,
-    /// The stream index of each waiting attempt in service order, or `None` if its client has
-    /// abandoned it.
+    /// The stream index of each waiting attempt, or `None` if its client has abandoned it. The oldest attempt comes first, or the newest under LIFO.
     pub queue: Vec<Option<u8>>,
 }
 
@@ -159,9 +158,7 @@ impl Model {
     }
 }
 
-/// Returns the period over which rates are measured: two seconds or, below one request per second,
-/// long enough for about eight requests. The period is shorter if its earliest events are outside
-/// the event window.
+/// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its earliest events are outside the event window.
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
@@ -243,7 +240,7 @@ impl Layer {
     }
 
     /// Returns the stream index for the given `class` and one-based `attempt` number.
-    fn stream(&self, class: ClassId, attempt: u32) -> usize {
+    /*>>stream_index*/ fn stream(&self, class: ClassId, attempt: u32) -> usize {
         let index = match self.classes.len() {
             1 => usize::from(attempt > 1),
             _ => self.classes.iter().position(|candidate| *candidate == class).unwrap_or(0),
@@ -251,11 +248,11 @@ impl Layer {
         index.min(self.streams.len() - 1)
     }
 
-    pub fn sent(&self) -> f64 {
+    /*>>sent_rate*/ pub fn sent(&self) -> f64 {
         self.streams.iter().map(|stream| stream.sent).sum()
     }
 
-    pub fn abandoned(&self) -> usize {
+    /*>>abandoned_count*/ pub fn abandoned(&self) -> usize {
         self.queue.iter().filter(|stream| stream.is_none()).count()
     }
 
@@ -271,7 +268,7 @@ impl Layer {
 }
 
 /// An accumulator that turns events into rates.
-struct Counter<'a> {
+/*>>RateCounter*/ struct Counter<'a> {
     world: &'a World,
     trace: &'a Trace,
     /// The amount that one event adds to a rate.

@@ -16,13 +16,13 @@ use std::fmt::Write as _;
 use switchyard::failure::Failure;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
-/// The minimum width of a card.
+/// The width that each card needs for several cards to be drawn side by side.
 const CARD_WIDTH_MIN: f64 = 170.0;
 /// The minimum height of a card.
 const CARD_HEIGHT_MIN: f64 = 44.0;
 
 /// The data and layout of one layer's pipeline.
-struct Pipe<'a> {
+/*>>Pipeline*/ struct Pipe<'a> {
     canvas: &'a Canvas<'a>,
     model: &'a Model,
     layer: &'a Layer,
@@ -64,7 +64,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer,
 
 impl<'a> Pipe<'a> {
     fn new(canvas: &'a Canvas, model: &'a Model, layer: &'a Layer, area: Area) -> Self {
-        let foot = match (area.height, layer.attempts_max > 1) {
+        let footer_height = match (area.height, layer.attempts_max > 1) {
             (280.0.., true) => 80.0,
             (190.0.., true) => 54.0,
             (190.0.., false) => 46.0,
@@ -72,13 +72,13 @@ impl<'a> Pipe<'a> {
         };
         // In a call chain, one line of text replaces the cards.
         let body = if model.layers.len() > 1 {
-            (area.height - foot) * 0.7
+            (area.height - footer_height) * 0.7
         } else {
-            (area.height - foot) * 0.48
+            (area.height - footer_height) * 0.48
         };
         let body = body.clamp(18.0 * layer.streams.len().max(2) as f64, 150.0);
-        let (head, rest) = area.split_top((area.height - foot - body).max(15.0), 0.0);
-        let (body, foot) = rest.split_top(rest.height - foot, 0.0);
+        let (head, rest) = area.split_top((area.height - footer_height - body).max(15.0), 0.0);
+        let (body, foot) = rest.split_top(rest.height - footer_height, 0.0);
         let box_width =
             (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
         let [clients_width, output_width] = if canvas.is_narrow() {
@@ -144,14 +144,15 @@ impl<'a> Pipe<'a> {
             .filter(|index| gauges[*index].is_on)
             .take(max_cards)
             .collect();
+        // The relative widths of the retry, guard and admission cards.
         let weight = |index: usize| [1.5, 1.8, 1.8][index];
         let unit =
             (area.width / chosen.iter().copied().map(weight).sum::<f64>()).min(CARD_WIDTH_MIN);
         for index in (0..3).filter(|index| chosen.contains(index)) {
             let (card, rest) = area.split_left(unit * weight(index) - 8.0, 8.0);
             cards::draw(svg, self.canvas, self.layer, index, card);
-            if index > 0 {
-                gates[index - 1] = card.right() - 18.0;
+            if index != RETRY_GAUGE {
+                gates[index - GUARD_GAUGE] = card.right() - 18.0;
             }
             area = rest;
         }
@@ -196,7 +197,8 @@ impl<'a> Pipe<'a> {
     /// Draws each stream, narrowing it at the gates that refuse part of it.
     fn draw_flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
         let streams = &self.layer.streams;
-        let edges = [self.flows.x, gates[0], gates[1].max(gates[0]), self.flows.right()];
+        let [guard_x, admission_x] = gates;
+let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()];
         for (index, stream) in streams.iter().enumerate() {
             let y = self.flows.cell(index, [1, streams.len()], 0.0).middle().1;
             let rates = [
@@ -207,7 +209,7 @@ impl<'a> Pipe<'a> {
             for (ends, rate) in edges.windows(2).zip(rates) {
                 self.draw_band(svg, [ends[0], ends[1]], y, rate, stream.colour);
             }
-            let first = if self.layer.gauges[GUARD_GAUGE].is_on { gates[0] } else { gates[1] };
+            let first = if self.layer.gauges[GUARD_GAUGE].is_on { guard_x } else { admission_x };
             keyed_group(svg, &format!("stream-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
                 draw_flow_label(
                     svg,
@@ -304,7 +306,8 @@ impl<'a> Pipe<'a> {
 
     /// Formats the total failure rate with its most frequent reason.
     fn loss_label(&self, reasons: &FailureRates) -> Option<String> {
-        let reason = self.canvas.translate(failure_texts(reasons.most_frequent()?)[0]);
+        let [reason_label, _] = failure_texts(reasons.most_frequent()?);
+let reason = self.canvas.translate(reason_label);
         Some(format!("{} {reason}", format_per_second(reasons.sum())))
     }
 
@@ -454,7 +457,7 @@ impl<'a> Pipe<'a> {
             let half = self.thickness(rate) / 2.0;
             let end = out.right() - 11.0;
             self.draw_band(svg, [out.x, end], y, rate, colour);
-            if index == 1 && half > 0.0 {
+            if name == Text::RequestsWasted && half > 0.0 {
                 svg.hatch(
                     [out.x, y - half, end - out.x, 2.0 * half],
                     9.0,
@@ -473,7 +476,7 @@ impl<'a> Pipe<'a> {
                     colour,
                     (canvas.translate(name), rate),
                 );
-            } else if index == 1 && rate > 0.0 {
+            } else if name == Text::RequestsWasted && rate > 0.0 {
                 let text = format!("{} {}", canvas.translate(name), format_per_second(rate));
                 let max_width = out.right() - self.queue.x - 34.0;
                 label(

@@ -157,7 +157,7 @@ fn caption_reports_a_fault_older_than_the_event_window() {
 }
 
 #[test]
-fn work_on_forgotten_tasks_counts_as_served() {
+fn work_on_discarded_tasks_counts_as_served() {
     let model = Model::from_frame(&frame_at(&mut player("metastable"), 40_000), Lang::En);
     assert!(model.layers[0].served > 80.0);
     assert!(model.layers[0].served == model.layers[0].wasted);

@@ -24,7 +24,7 @@ pub fn main_metric(
     let noun = lang.translate(owners.noun);
     let share = |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]);
     let method = if owners.has_ring() {
-        fill_text(lang, Text::RingPoints, &[&owners.points[1].len()])
+        fill_text(lang, Text::RingPoints, &[&owners.current_points().len()])
     } else {
         owners.method.name(lang).to_owned()
     };
@@ -46,7 +46,7 @@ pub fn main_metric(
             Colour::Text,
             [
                 owners.total.to_string(),
-                fill_text(lang, Text::RingOnNodes, &[&noun, &owners.members[1].len()]),
+                fill_text(lang, Text::RingOnNodes, &[&noun, &owners.current_members().len()]),
                 method,
             ],
         )
@@ -81,7 +81,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let method = owners.method.name(lang).to_owned() + lang.translate(Text::FullStop);
     [method, sentence, detail]
         .into_iter()
-        .chain(owners.members[1].iter().take(24).map(describe_node))
+        .chain(owners.current_members().iter().take(24).map(describe_node))
         .collect()
 }
 
@@ -91,13 +91,13 @@ fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
 
-fn data(frame: &Frame) -> Option<DataFigures> {
+/*>>data_metrics*/ fn data(frame: &Frame) -> Option<DataFigures> {
     frame.view.metrics.elastic.as_ref()?.data
 }
 
 fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let down = owners.members[1]
+    let down = owners.current_members()
         .iter()
         .filter_map(|node| frame.worker(*node))
         .find(|worker| worker.health == Health::Crashed);
@@ -139,7 +139,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         }
         _ => fill(
             Text::RingOwners,
-            &[&owners.total, &lang.translate(owners.noun), &owners.members[1].len()],
+            &[&owners.total, &lang.translate(owners.noun), &owners.current_members().len()],
         ),
     };
     let detail = if owners.is_bounded() && !recent.picks.is_empty() {
@@ -187,7 +187,7 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     if owners.items.len() < owners.total {
         return fill_text(lang, Text::RingDrawn, &[&owners.items.len()]);
     }
-    let counts = || owners.members[1].iter().map(|node| (owners.counts(*node)[1], *node));
+    let counts = || owners.current_members().iter().map(|node| (owners.counts(*node)[1], *node));
     let ((max_count, largest_owner), (min_count, smallest_owner)) =
         counts().max().zip(counts().min()).unwrap_or_default();
     let noun = lang.translate(owners.noun);
@@ -204,7 +204,7 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     )
 }
 
-fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
+/*>>result_caption*/ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let tally = &frame.view.tally;
     let data = data(frame);
     let sentence = match data {

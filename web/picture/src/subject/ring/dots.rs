@@ -35,8 +35,7 @@ impl Dots {
         self.add(at, Colour::Panel, size - 24);
     }
 
-    /// Adds a dot for `item` in its owner's colour. A moved item is larger, and a missing one is
-    /// hollow.
+    /// Adds a dot for `item` in its owner's colour. A moved item is larger and has a highlighted rim, a missing one is hollow, and a lost one is red.
     pub fn add_item(&mut self, at: (f64, f64), item: &RingItem) {
         match (item.state, item.has_moved()) {
             (State::Present, false) => self.add(at, colour(item.to), 56),

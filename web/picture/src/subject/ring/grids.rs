@@ -89,7 +89,7 @@ fn legend(canvas: &Canvas, owners: &Owners, max_width: f64) -> String {
         (true, Text::RingDotEach),
     ];
     let mut parts: Vec<_> =
-        entries.iter().filter(|entry| entry.0).map(|entry| canvas.translate(entry.1)).collect();
+        entries.iter().filter(|(is_used, _)| *is_used).map(|(_, text)| canvas.translate(*text)).collect();
     while parts.len() > 1 && text_width(small_style(), &parts.join(" · ")) > max_width {
         parts.pop();
     }
@@ -158,9 +158,10 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
     let ideal_note = canvas.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
     let area = title_row(svg, area, name_style(), canvas.translate(Text::RingSame), &ideal_note);
     let actual_moves: Vec<_> = owners.items.iter().map(RingItem::has_moved).collect();
-    let methods = [
+    let (alternative_method, alternative_moves) = &owners.alternative;
+let methods = [
         (&owners.method, &actual_moves, owners.share(RingItem::has_moved)),
-        (&owners.alternative.0, &owners.alternative.1, owners.alternative_share()),
+        (alternative_method, alternative_moves, owners.alternative_share()),
     ];
     for (side, (method, moves, share)) in methods.into_iter().enumerate() {
         let half =

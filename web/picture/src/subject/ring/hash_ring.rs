@@ -21,7 +21,7 @@ const STEPS: usize = 1_080;
 const MARKED_POINTS_MAX: usize = 24;
 
 #[derive(Clone, Copy)]
-struct Wheel {
+/*>>RingGeometry*/ struct Wheel {
     centre: (f64, f64),
     radius: f64,
 }
@@ -35,32 +35,32 @@ pub fn draw(
 ) {
     let outer = area.width.min(area.height) / 2.0;
     let band = (outer / 14.0).clamp(7.0, 18.0);
-    let wheel = Wheel { centre: area.middle(), radius: outer - 1.35 * band - 1.0 };
+    let ring = Wheel { centre: area.middle(), radius: outer - 1.35 * band - 1.0 };
     let [before, after] = owners.points.each_ref().map(|points| owners_by_step(points));
-    wheel.draw_arcs(svg, wheel.radius, band, &|step| Some(colour(*after.get(step)?)));
+    ring.draw_arcs(svg, ring.radius, band, &|step| Some(colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED);
-    wheel.draw_arcs(svg, wheel.radius + band, band * 0.7, &changed);
+    ring.draw_arcs(svg, ring.radius + band, band * 0.7, &changed);
     let mut dots = Dots::default();
     let pitch = band * if owners.items.len() > 120 { 0.55 } else { 0.8 };
     let lanes =
         if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
     for (index, item) in owners.items.iter().enumerate() {
         dots.add_item(
-            wheel.point_at(
+            ring.point_at(
                 item.position,
-                wheel.radius - band * 0.6 - pitch * (0.7 + (index % lanes) as f64),
+                ring.radius - band * 0.6 - pitch * (0.7 + (index % lanes) as f64),
             ),
             item,
         );
     }
     dots.draw(svg, pitch);
     for (position, node) in
-        owners.points[1].iter().filter(|_| owners.points[1].len() <= MARKED_POINTS_MAX)
+        owners.current_points().iter().filter(|_| owners.current_points().len() <= MARKED_POINTS_MAX)
     {
-        let at = wheel.point_at(*position, wheel.radius);
+        let at = ring.point_at(*position, ring.radius);
         svg.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
-    let inner_radius = wheel.radius - band - pitch * lanes as f64;
+    let inner_radius = ring.radius - band - pitch * lanes as f64;
     let last_requested =
         recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
@@ -68,11 +68,11 @@ pub fn draw(
         (hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)),
         (last_requested, Style::line(Colour::Text, 2.0)),
     ] {
-        if let Some(at) = item.map(|item| wheel.point_at(item.position, wheel.radius)) {
+        if let Some(at) = item.map(|item| ring.point_at(item.position, ring.radius)) {
             svg.circle(at.0, at.1, band * 0.8, style);
         }
     }
-    wheel.draw_metric(svg, canvas, owners, recent, inner_radius);
+    ring.draw_metric(svg, canvas, owners, recent, inner_radius);
     if let Some(item) = last_requested.or(owners.items.first()).filter(|_| inner_radius >= 120.0) {
         draw_close_up(
             svg,
@@ -80,7 +80,7 @@ pub fn draw(
             owners,
             item,
             Area::around(
-                (wheel.centre.0, wheel.centre.1 + inner_radius * 0.36),
+                (ring.centre.0, ring.centre.1 + inner_radius * 0.36),
                 inner_radius * 1.3,
                 80.0,
             ),
@@ -109,7 +109,7 @@ fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
 /// Returns the owner of each step of the ring, which is the node of the next point clockwise.
 fn owners_by_step(points: &[(f64, NodeId)]) -> Vec<NodeId> {
     let next =
-        |step: usize| points.partition_point(|point| point.0 < (step as f64 + 0.5) / STEPS as f64);
+        |step: usize| points.partition_point(|(position, _)| *position < (step as f64 + 0.5) / STEPS as f64);
     (0..STEPS).filter_map(|step| Some(points.get(next(step)).or(points.first())?.1)).collect()
 }
 
@@ -199,13 +199,13 @@ fn draw_close_up(
     item: &RingItem,
     area: Area,
 ) {
-    let points = &owners.points[1];
-    let next = points.partition_point(|point| point.0 < item.position);
+    let points = owners.current_points();
+    let next = points.partition_point(|(position, _)| *position < item.position);
     let count = if area.width < 240.0 { 3 } else { 4 };
     let spacing = area.width / count as f64;
     let y = area.y + 40.0;
     for index in (0..count).rev() {
-        let node = points[(next + points.len() - 1 + index) % points.len()].1;
+        let (_, node) = points[(next + points.len() - 1 + index) % points.len()];
         let x = area.x + spacing * (index as f64 + 0.5);
         svg.line([(x - spacing).max(area.x), y, x, y], Style::line(colour(node), 8.0).opacity(0.5));
         let badge = Area::around((x, y), spacing.min(64.0) * 0.8, 22.0);

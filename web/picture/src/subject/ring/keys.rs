@@ -16,7 +16,7 @@ use switchyard::trace::EventKind;
 use switchyard::view::Health;
 
 /// The balancers that hash.
-pub const METHODS: [&str; 7] =
+/*>>HASHING_BALANCERS*/ pub const METHODS: [&str; 7] =
     ["modulo_hash", "ketama", "ring_hash", "jump_hash", "maglev", "rendezvous", "bounded_load"];
 
 /// Everything that the owners depend on.
@@ -105,6 +105,7 @@ impl OwnersQuery {
         let Self { policy, keys, nodes } = self;
         // Limit the number of keys, because rendezvous hashing hashes every key with every node.
         let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
+        // Compare with modulo hashing, or with Ketama if the policy is modulo hashing itself.
         let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
         let [[from, to], [other_from, other_to]] = [policy, &other]
             .map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));

@@ -72,10 +72,10 @@ fn load(worker: &WorkerView) -> usize {
     worker.running.len() + worker.queue.length
 }
 
-/// Returns the load limit of `worker` that applies to the next task.
+/// Returns the load limit of `worker` that applies to the next task, or `None` if the balancer has no limit or the limit is too high to matter.
 fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usize> {
     let Method::Balancer(policy) = &owners.method else { return None };
-    let members = || owners.members[1].iter().filter_map(|node| canvas.frame.worker(*node));
+    let members = || owners.current_members().iter().filter_map(|node| canvas.frame.worker(*node));
     let tasks = members().map(load).sum::<usize>() + 1;
     let weight = members().map(|member| u64::from(member.weight)).sum();
     // A limit far above the total number of tasks has no effect, and would flatten the columns.

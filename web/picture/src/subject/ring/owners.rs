@@ -15,7 +15,7 @@ pub const ITEMS_MAX: usize = 600;
 /// The maximum number of points for which a hash ring is drawn as a ring.
 const POINTS_MAX: usize = 8_192;
 /// The colour of moved items, which is not used for any node.
-pub const MOVED: Colour = Colour::Class1;
+/*>>MOVED_COLOUR*/ pub const MOVED: Colour = Colour::Class1;
 
 /// A key, or one replica of a shard.
 #[derive(Clone, Copy)]
@@ -31,7 +31,7 @@ pub struct RingItem {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum State {
+/*>>ItemState*/ pub enum State {
     Present,
     /// The owner has not yet received a copy, or no longer has one.
     Missing,
@@ -45,7 +45,7 @@ impl RingItem {
 }
 
 #[derive(Clone)]
-pub enum Method {
+/*>>AssignmentMethod*/ pub enum Method {
     Balancer(BalancePolicy),
     Partitioner(Partitioner),
 }
@@ -61,23 +61,33 @@ pub struct Owners {
     pub noun: Text,
     /// The member nodes before and after the change.
     pub members: [Vec<NodeId>; 2],
-    /// The ring's points before and after the change, in clockwise order. Empty if there is no
-    /// ring.
+    /// The ring's points before and after the change, in clockwise order. Empty if there is no ring, or if it has more than `POINTS_MAX` points.
     pub points: [Vec<(f64, NodeId)>; 2],
     /// The copies in progress: source, destination, and progress from 0 to 1.
     pub transfers: Vec<(NodeId, NodeId, f64)>,
 }
 
 impl Owners {
-    pub fn has_ring(&self) -> bool {
-        !self.points[1].is_empty()
+    /// Returns the member nodes after the last membership change.
+pub fn current_members(&self) -> &[NodeId] {
+let [_, after] = &self.members;
+after
+}
+
+/// Returns the ring's points after the last membership change.
+pub fn current_points(&self) -> &[(f64, NodeId)] {
+let [_, after] = &self.points;
+after
+}
+
+pub fn has_ring(&self) -> bool { !self.current_points().is_empty()
     }
 
-    pub fn has_changed(&self) -> bool {
+    /*>>has_membership_changed*/ pub fn has_changed(&self) -> bool {
         self.members[0] != self.members[1]
     }
 
-    pub fn is_bounded(&self) -> bool {
+    /*>>has_bounded_loads*/ pub fn is_bounded(&self) -> bool {
         matches!(&self.method, Method::Balancer(policy) if policy.key() == "bounded_load")
     }
 
@@ -90,15 +100,16 @@ impl Owners {
     }
 
     /// Returns the fraction of items that satisfy `predicate`.
-    pub fn share(&self, predicate: impl Fn(&RingItem) -> bool) -> f64 {
+    /*>>share_of_items*/ pub fn share(&self, predicate: impl Fn(&RingItem) -> bool) -> f64 {
         self.items.iter().filter(|item| predicate(item)).count() as f64
             / self.items.len().max(1) as f64
     }
 
     /// Returns the fraction of items that would move under the alternative method.
     pub fn alternative_share(&self) -> f64 {
-        self.alternative.1.iter().filter(|moves| **moves).count() as f64
-            / self.alternative.1.len().max(1) as f64
+        let (_, would_move) = &self.alternative;
+would_move.iter().filter(|moves| **moves).count() as f64
+            / would_move.len().max(1) as f64
     }
 
     /// Returns the minimum fraction of items that must move to keep an even distribution. Hashing
@@ -111,7 +122,7 @@ impl Owners {
     }
 
     /// Returns the number of items that `node` owns before and after the change.
-    pub fn counts(&self, node: NodeId) -> [usize; 2] {
+    /*>>owned_counts*/ pub fn counts(&self, node: NodeId) -> [usize; 2] {
         self.items.iter().fold([0, 0], |[before, after], item| {
             [before + usize::from(item.from == node), after + usize::from(item.to == node)]
         })
@@ -147,7 +158,7 @@ impl Method {
 }
 
 /// Collects the points of a ring. The result is empty if there are more than `POINTS_MAX`.
-pub fn points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
+/*>>collect_ring_points*/ pub fn points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
     Some(ring_points.take(POINTS_MAX + 1).collect::<Vec<_>>())
         .filter(|points| points.len() <= POINTS_MAX)
         .unwrap_or_default()
@@ -164,7 +175,7 @@ pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     )
 }
 
-pub fn colour(node: NodeId) -> Colour {
+/*>>node_colour*/ pub fn colour(node: NodeId) -> Colour {
     const COLOURS: [Colour; 8] = [
         Colour::Class0,
         Colour::Class3,
@@ -189,6 +200,6 @@ pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
 
 pub fn key_and_label(partitioner: Partitioner) -> (&'static str, Text) {
     let (_, key, name) =
-        PARTITIONERS.into_iter().find(|entry| entry.0 == partitioner).unwrap_or(PARTITIONERS[0]);
+        PARTITIONERS.into_iter().find(|(other, ..)| *other == partitioner).unwrap_or(PARTITIONERS[0]);
     (key, name)
 }

@@ -83,7 +83,7 @@ fn draw_heading(
     area: Area,
     rows: usize,
 ) -> Area {
-    let hidden = owners.members[1].len().saturating_sub(rows);
+    let hidden = owners.current_members().len().saturating_sub(rows);
     let note = if hidden > 0 {
         canvas.fill(Text::PictureMore, &[&hidden.to_string()])
     } else if owners.items.len() < owners.total {

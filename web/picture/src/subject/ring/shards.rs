@@ -32,6 +32,7 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         } else {
             Partitioner::Modulo
         };
+        // The 0 is the number of ring points, which neither alternative uses.
         let alternative_layouts = members
             .clone()
             .map(|members| Layout::new(alternative, [data.shards, 0], seed, members));

@@ -49,7 +49,7 @@ fn tasks_go_to_the_owner_that_is_drawn() {
                 let Some(item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.is_bounded() && pick.candidates(frame).len() > 1;
                 assert_eq!(pick.node != item.to, has_overflowed, "{key} at {}", pick.at);
-                let points = &owners.points[1];
+                let points = owners.current_points();
                 let next = points.iter().find(|point| point.0 >= item.position).or(points.first());
                 assert!(next.is_none_or(|point| point.1 == item.to), "{key}");
                 seen += 1;

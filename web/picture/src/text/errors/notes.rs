@@ -1,8 +1,8 @@
-//! Notes about settings that have no effect.
+//! Translations of warnings about a scenario, mostly about settings that have no effect.
 
 /// Pairs of an English format string of the core and its Chinese template.
 #[rustfmt::skip]
-pub const LINES: &[(&str, &str)] = &[
+pub const TRANSLATIONS: &[(&str, &str)] = &[
     ("it applies only to the tasks of workload, and there are none", "它只作用于 workload 中的任务，而场景里没有这类任务"),
     ("it applies only to containers, and there are no services", "它只作用于容器，而场景里没有服务"),
     ("no node is declared dead without policies.detect", "没有设置 policies.detect，节点不会被判定失效"),

@@ -2,7 +2,7 @@
 
 /// Pairs of an English format string of the core and its Chinese template.
 #[rustfmt::skip]
-pub const LINES: &[(&str, &str)] = &[
+pub const TRANSLATIONS: &[(&str, &str)] = &[
     ("this program cannot run scripts", "此程序不能运行脚本"),
     ("the interpreter of scripts could not be loaded", "无法加载脚本解释器"),
     ("the script exhausted the interpreter", "脚本耗尽了解释器的资源"),

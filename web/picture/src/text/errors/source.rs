@@ -167,7 +167,7 @@ fn collect_files(folder: &Path, found: &mut Vec<PathBuf>) {
 fn every_core_message_has_a_chinese_translation() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
     let translated: BTreeSet<_> =
-        [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
+        [WRAPPERS, run::TRANSLATIONS, file::TRANSLATIONS, script::TRANSLATIONS, notes::TRANSLATIONS, PHRASES]
             .into_iter()
             .flatten()
             .map(|(english, _)| normalise_template(english))

@@ -1,4 +1,4 @@
-//! Strings for containers, their services and the nodes that host them.
+//! Strings for containers, their services and the nodes that host them, and for the task graph.
 
 sections! { $ containers:
     {

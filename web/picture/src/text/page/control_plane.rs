@@ -2,7 +2,7 @@
 
 sections! { $ plane:
     {
-    // The replicated control plane.
+    // The worker map, the charts, the panel controls and the space-time diagram.
     Log: "Log", "日志";
     Terms: "Terms", "任期";
     FieldLabel: "A map of {0} workers. Arrows go from one to the next, Enter looks at it.", "{0} 个工作节点的地图。方向键逐个移动，回车查看。";
@@ -51,7 +51,7 @@ sections! { $ plane:
     }
 
     {
-    // The ring, and its first leader.
+    // The ring diagram of the control nodes, and their roles.
     Follower: "follower", "跟随者";
     PreCandidate: "pre-candidate", "预候选人";
     TakingOver: "taking over", "正在接任";
@@ -71,7 +71,7 @@ sections! { $ plane:
     }
 
     {
-    // The state and activity of control nodes, and user actions on them.
+    // The state of control nodes, user actions on them, their events and messages, and the safety properties.
     RoleInTerm: "{0}, term {1}", "{0}，任期 {1}";
     NobodyYet: "none", "无";
     Entries: "{0} entries", "{0} 个条目";

@@ -1,6 +1,4 @@
-//! Tests that every policy is documented. Each needs module docs that cite its source, a unit test,
-//! a built-in scenario that distinguishes it from its neighbours in the policy table, and a
-//! one-sentence summary in both languages.
+//! Tests that the policies of the listed families are documented. Each needs module docs that cite its source, a unit test, a built-in scenario that distinguishes it from its neighbours in the policy table, and a one-sentence summary in both languages.
 //!
 //! To cover a new policy family, add a line to `every_policy_is_explained`.
 
@@ -23,7 +21,7 @@ use switchyard::retry::Retry;
 use switchyard::standby::Standby;
 
 /// Descriptions of the unmet requirements found so far.
-struct Gaps(Vec<String>);
+/*>>UnmetRequirements*/ struct Gaps(Vec<String>);
 
 impl Gaps {
     fn require(&mut self, is_met: bool, key: &str, missing: &str) {
@@ -44,7 +42,7 @@ fn is_one_sentence(summary: &str) -> bool {
     summary.ends_with('.') && !inner.contains(". ") && (20..=200).contains(&summary.chars().count())
 }
 
-fn check<F: Slot>(gaps: &mut Gaps) {
+/*>>check_family*/ fn check<F: Slot>(gaps: &mut Gaps) {
     let directory =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/policies/src").join(F::NAME);
     for (index, entry) in F::TABLE.iter().enumerate() {

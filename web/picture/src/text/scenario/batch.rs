@@ -1,8 +1,8 @@
-//! The scenarios about batch jobs and the shares of teams.
+//! The groups, Chinese titles and Chinese summaries of the scenarios about batch jobs and teams.
 
 use super::{ScenarioEntry, Text};
 
-pub(super) const LINES: &[ScenarioEntry] = &[
+/*>>ENTRIES*/ pub(super) const LINES: &[ScenarioEntry] = &[
     (
         "mapreduce",
         Text::GroupBatch,

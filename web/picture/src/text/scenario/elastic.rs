@@ -1,8 +1,8 @@
-//! The scenarios about autoscalers and data.
+//! The groups, Chinese titles and Chinese summaries of the scenarios about autoscaling and sharding.
 
 use super::{ScenarioEntry, Text};
 
-pub(super) const LINES: &[ScenarioEntry] = &[
+/*>>ENTRIES*/ pub(super) const LINES: &[ScenarioEntry] = &[
     (
         "autoscaler-oscillates",
         Text::GroupScaling,

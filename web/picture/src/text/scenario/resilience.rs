@@ -1,8 +1,8 @@
-//! The scenarios about resilience.
+//! The groups, Chinese titles and Chinese summaries of the scenarios about resilience.
 
 use super::{ScenarioEntry, Text};
 
-pub(super) const LINES: &[ScenarioEntry] = &[
+/*>>ENTRIES*/ pub(super) const LINES: &[ScenarioEntry] = &[
     (
         "retry-storm",
         Text::GroupClients,
